@@ -83,9 +83,17 @@ final class Bookkeeping {
         return wanted == null ? new JournalEntry.Gone(address) : new JournalEntry.Settled(reached(wanted));
     }
 
-    /** The records of resources that were seen and need no change, where they are no longer as things are. */
+    /**
+     * What the looks found that is written down before any step: the records of resources that need no change, where they are no longer as things
+     * are, and what an earlier run made and could not tell of.
+     */
     List<JournalEntry> refreshed(State state, Map<Address, Seen> seen, StoredForm form) {
         List<JournalEntry> entries = new ArrayList<>();
+        for (Recorded old : state.resources().values()) {
+            if (old.progress() == Progress.MAKING && seen.get(old.address()) instanceof Seen.Present) {
+                untold(old).ifPresent(entries::add);
+            }
+        }
         for (Resource wanted : plan.wanted().values()) {
             Recorded old = state.resources().get(wanted.address());
             if (old != null
@@ -111,6 +119,15 @@ final class Bookkeeping {
         });
         boolean same = digests.same(new Entries(state.outputs()), new Entries(outputs));
         return same ? List.of() : List.of(new JournalEntry.Outputs(outputs));
+    }
+
+    /** Steps of this run rely on it, and may take away the only way to find it again: a manager that joined unrecorded may be left as the last. */
+    private Optional<JournalEntry> untold(Recorded begun) {
+        TreeMap<String, Value> found = new TreeMap<>(facts.of(begun.address()).entries());
+        found.keySet().removeAll(begun.outputs().entries().keySet());
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new JournalEntry.Done(begun.address() + "/look", begun.address(), new Entries(found)));
     }
 
     private Recorded reached(Resource wanted) {

@@ -20,7 +20,7 @@ public sealed interface JournalEntry {
     /** A step is about to begin; the first step of a change carries what is intended. */
     record Begun(String step, Address address, String title, Optional<Intent> intent) implements JournalEntry {}
 
-    /** A step is done and learned these outputs. */
+    /** A step is done and learned these outputs; or a look found them of something that an earlier run began to make. */
     record Done(String step, Address address, Entries outputs) implements JournalEntry {}
 
     /** A step failed, by a verdict on it; the error is for people. Where its fate is open, as when the connection is lost, no entry says so. */
