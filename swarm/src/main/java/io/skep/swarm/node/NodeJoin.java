@@ -26,6 +26,9 @@ record NodeJoin(Address address, Entries after, Planned planned) {
         if (!begunAsManager() && planned.begun(address)) {
             steps.addFirst(new RemoveBrokenJoin(address));
         }
+        if (isChecked()) {
+            steps.add(NodeUpdate.check(address, planned));
+        }
         steps.addAll(afterFirst());
         steps.addAll(afterLast());
         return steps;
@@ -48,6 +51,12 @@ record NodeJoin(Address address, Entries after, Planned planned) {
             steps.add(1, new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
         return steps;
+    }
+
+    /** Whether it is a node already, and is drained for its engine by this run or was by an earlier one. */
+    private boolean isChecked() {
+        return planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
+                && (Outage.comes(planned, address) || Noted.in(outputs).isPresent());
     }
 
     /** Whether a run that was broken off made it a manager, where it is now to be a worker. */

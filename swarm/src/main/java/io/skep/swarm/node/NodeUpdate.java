@@ -47,7 +47,7 @@ record NodeUpdate(Change.Update change, Planned planned) {
                 steps.add(new RecogniseNode(address));
             }
         }
-        if (!unrecorded && begins(need)) {
+        if (begins(need)) {
             steps.add(new NoteServices(address));
             steps.add(new MakeWay(address, Upgrades.of(planned).surge()));
         }
@@ -92,9 +92,14 @@ record NodeUpdate(Change.Update change, Planned planned) {
         }
         steps.add(new ApplyNodeSettings(address, after, OwnLabels.dropped(change.differences())));
         if (isChecked()) {
-            steps.add(new CheckUpgraded(address, Upgrades.of(planned).observe()));
+            steps.add(check(address, planned));
         }
         return steps;
+    }
+
+    /** The last act of an outage. */
+    static Step check(Address address, Planned planned) {
+        return new CheckUpgraded(address, Upgrades.of(planned).observe());
     }
 
     /** Whether its engine goes, or an earlier run drained it for that and did not come to the check; where the node cannot tell, it may be so. */
