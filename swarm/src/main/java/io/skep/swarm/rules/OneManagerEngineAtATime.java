@@ -51,7 +51,13 @@ public final class OneManagerEngineAtATime implements OrderRule {
         // One that an earlier run made a manager, and could not record, is missed when it restarts like any other.
         Set<Address> coming = new TreeSet<>(Orders.coming(graph));
         coming.removeAll(now.answering());
-        boolean wait = !coming.isEmpty() && !engines.stream().allMatch(engine -> now.spares(node(engine)));
+        // One that goes and comes again is counted as one that comes.
+        Set<Address> again = Orders.coming(graph);
+        List<Stretch> removals = Orders.removals(graph, node -> going.contains(node) && !again.contains(node));
+        boolean wait = !coming.isEmpty()
+                && !engines.stream()
+                        .allMatch(engine ->
+                                now.without(gone(graph, removals, engine)).spares(node(engine)));
         // Who comes has its engine changed before; nobody is missed while that restarts.
         List<Stretch> first = engines.stream()
                 .filter(engine -> wait && coming.contains(node(engine)))
@@ -64,9 +70,6 @@ public final class OneManagerEngineAtATime implements OrderRule {
             Orders.order(graph, Orders.additions(graph, coming::contains), later);
         }
         Majority then = wait ? now.with(coming) : now;
-        // One that goes and comes again is counted as one that comes.
-        Set<Address> again = Orders.coming(graph);
-        List<Stretch> removals = Orders.removals(graph, node -> going.contains(node) && !again.contains(node));
         boolean afterwards =
                 later.stream().anyMatch(engine -> missed(then.without(gone(graph, removals, engine)), node(engine)));
         if (afterwards) {
