@@ -188,10 +188,34 @@ class ReplacedManagersTest {
         assertThat(images()).containsExactlyInAnyOrder("debian-13", "debian-12");
     }
 
+    @Test
+    void the_only_manager_is_found_where_another_was_made_that_by_hand() throws IOException {
+        Files.writeString(
+                folder.resolve("main.hcl"),
+                TOPOLOGY.replace("\"manager\"", "count.index == 0 ? \"manager\" : \"worker\""));
+        typed(0, "apply", "-auto-approve");
+        byHand("m-1", "manager");
+        byHand("m-0", "worker");
+
+        assertThat(typed(0, "apply", "-auto-approve")).contains("Promote m-0", "Demote m-1");
+
+        assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
+    }
+
     /** The number of each machine by its host: hosts are made side by side, so any may be the first. */
     private Map<String, Integer> numbers() {
         return world.machines().all().stream()
                 .collect(Collectors.toMap(machine -> machine.tag().name(), Machine::number));
+    }
+
+    private void byHand(String host, String role) {
+        FakeSwarm swarm = world.swarms().iterator().next();
+        swarm.objects("nodes").stream()
+                .filter(node -> node.at("/Description/Hostname").asString("").equals(host))
+                .forEach(node -> swarm.byHand(
+                        "nodes",
+                        node.path("ID").asString(""),
+                        entry -> entry.withObject("Spec").put("Role", role)));
     }
 
     private String journal() {

@@ -12,6 +12,7 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineLook;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -87,9 +88,12 @@ public final class Managers {
         List<String> silent = new ArrayList<>();
         TreeSet<Address> leaderless = new TreeSet<>();
         TreeMap<Address, String> others = new TreeMap<>();
-        Optional<Address> spare = spare(window);
-        for (Address host : hosts(window)) {
-            boolean counts = spare.filter(host::equals).isEmpty();
+        NavigableSet<Address> recorded = recorded(window);
+        List<Address> hosts = new ArrayList<>(hosts(window, recorded));
+        Collection<Address> witnesses = recorded.isEmpty() ? List.copyOf(hosts) : recorded;
+        for (int index = 0; index < hosts.size(); index++) {
+            Address host = hosts.get(index);
+            boolean counts = witnesses.contains(host);
             try {
                 EngineLook engine = Engines.look(window, host);
                 Membership membership = Membership.of(engine);
@@ -97,6 +101,9 @@ public final class Managers {
                 if (why.isEmpty()) {
                     return new Found.Reached(host, engine, membership);
                 }
+                successors(window, membership).stream()
+                        .filter(successor -> !hosts.contains(successor))
+                        .forEach(hosts::add);
                 if (counts && membership.leaderless()) {
                     leaderless.add(host);
                 } else if (counts) {
@@ -172,9 +179,23 @@ public final class Managers {
 
     /** Hosts that may be managers: those recorded as such, and the one the swarm began on or was restored on. */
     static NavigableSet<Address> hosts(Window window) {
-        NavigableSet<Address> hosts = recorded(window);
+        return hosts(window, recorded(window));
+    }
+
+    private static NavigableSet<Address> hosts(Window window, NavigableSet<Address> recorded) {
+        TreeSet<Address> hosts = new TreeSet<>(recorded);
         (hosts.isEmpty() ? begunOn(window) : spare(window)).ifPresent(hosts::add);
         return hosts;
+    }
+
+    /** The nodes that one who was demoted takes for managers: they may have been promoted by hand. */
+    private static List<Address> successors(Window window, Membership demoted) {
+        return demoted.manager()
+                ? List.of()
+                : demoted.managers().stream()
+                        .flatMap(address -> window.having("node", "address", address).stream())
+                        .map(node -> node.as("host"))
+                        .toList();
     }
 
     private static NavigableSet<Address> recorded(Window window) {
@@ -185,12 +206,9 @@ public final class Managers {
 
     /** The host the swarm was restored on, of which no node is recorded yet: it may answer; where it does not, it says nothing of the swarm. */
     private static Optional<Address> spare(Window window) {
-        return recorded(window).isEmpty()
-                ? Optional.empty()
-                : begunOn(window)
-                        .filter(host -> !window.outputs(host).entries().isEmpty())
-                        .filter(host ->
-                                window.outputs(host.as("node")).entries().isEmpty());
+        return begunOn(window)
+                .filter(host -> window.outputs(host.as("node")).entries().isEmpty())
+                .filter(host -> !window.outputs(host).entries().isEmpty());
     }
 
     private static Optional<Address> begunOn(Window window) {

@@ -199,6 +199,7 @@ public final class FakeSwarm {
 
     /** Where the managers are that a member hears of. */
     synchronized List<String> managerAddresses(String nodeId) {
+        raft.observe();
         return store.find("nodes", nodeId).isEmpty() ? List.of() : raft.addresses();
     }
 
