@@ -15,7 +15,6 @@ import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,12 +51,12 @@ public final class Resolution {
 
     /** The same for entries. */
     public Entries known(Entries entries) {
-        return new Entries(mapped(entries, this::known));
+        return mapped(entries, this::known);
     }
 
     /** The same with everything in clear. A later value that does not exist yet is a {@link UserError}. */
     public Entries clear(Entries entries) {
-        return new Entries(mapped(entries, this::clear));
+        return mapped(entries, this::clear);
     }
 
     /** The same for one value. */
@@ -95,14 +94,20 @@ public final class Resolution {
     private static Value within(Value value, UnaryOperator<Value> each) {
         return switch (value) {
             case Items(var items) -> new Items(items.stream().map(each).toList());
-            case Entries entries -> new Entries(mapped(entries, each));
+            case Entries entries -> mapped(entries, each);
             case Masked _, Secret _, Later _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
     }
 
-    private static SortedMap<String, Value> mapped(Entries entries, UnaryOperator<Value> each) {
-        TreeMap<String, Value> mapped = new TreeMap<>();
-        entries.entries().forEach((key, value) -> mapped.put(key, each.apply(value)));
-        return mapped;
+    /** Most values hold nothing that waits or is secret: they are not copied. */
+    private static Entries mapped(Entries entries, UnaryOperator<Value> each) {
+        TreeMap<String, Value> changed = new TreeMap<>();
+        entries.entries().forEach((key, value) -> {
+            Value now = each.apply(value);
+            if (!now.equals(value)) {
+                changed.put(key, now);
+            }
+        });
+        return changed.isEmpty() ? entries : entries.overlaidWith(new Entries(changed));
     }
 }

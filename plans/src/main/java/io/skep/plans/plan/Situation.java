@@ -90,7 +90,7 @@ record Situation(
     /** The newest outputs of a resource that is there. */
     Entries outputs(Address address) {
         Entries recorded = recorded(address).map(Recorded::outputs).orElse(Entries.NONE);
-        return seen(address) instanceof Seen.Present(var _, Entries outputs)
+        return seen.get(address) instanceof Seen.Present(var _, Entries outputs)
                 ? recorded.overlaidWith(outputs)
                 : recorded;
     }

@@ -5,6 +5,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Masked;
 import io.skep.plans.text.value.Value.Secret;
+import java.util.Collection;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +20,9 @@ public final class SecretCover {
 
     /** What was seen, with every part that is a secret in {@code wanted} or {@code recorded} turned into one. */
     public static Entries over(Entries seen, Entries wanted, Entries recorded) {
+        if (!holdsSecret(wanted) && !holdsSecret(recorded)) {
+            return seen;
+        }
         TreeMap<String, Value> covered = new TreeMap<>();
         seen.entries().forEach((key, value) -> covered.put(key, over(value, wanted.get(key), recorded.get(key))));
         return new Entries(covered);
@@ -38,10 +42,19 @@ public final class SecretCover {
     static boolean holdsSecret(Value value) {
         return switch (value) {
             case Secret _, Masked _ -> true;
-            case Items(var items) -> items.stream().anyMatch(SecretCover::holdsSecret);
-            case Entries(var entries) -> entries.values().stream().anyMatch(SecretCover::holdsSecret);
+            case Items(var items) -> anyHoldsSecret(items);
+            case Entries(var entries) -> anyHoldsSecret(entries.values());
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Unique _, Value.Later _ -> false;
         };
+    }
+
+    private static boolean anyHoldsSecret(Collection<Value> values) {
+        for (Value value : values) {
+            if (holdsSecret(value)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isSecret(Value value) {

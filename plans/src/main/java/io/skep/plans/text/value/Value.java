@@ -132,7 +132,8 @@ public sealed interface Value {
 
         /** The value of a key, {@link Value#NOTHING} where there is none. */
         public Value get(String key) {
-            return entries.getOrDefault(key, NOTHING);
+            Value found = entries.get(key);
+            return found == null ? NOTHING : found;
         }
 
         /** These entries with one key set to a value; {@link Nothing} removes the key. */
@@ -148,8 +149,11 @@ public sealed interface Value {
 
         /** These entries with what was learned since: a key that holds nothing now is gone. */
         public Entries learned(Entries more) {
-            TreeMap<String, Value> copy = new TreeMap<>(entries);
-            copy.putAll(more.entries);
+            Entries both = overlaidWith(more);
+            if (!both.entries.containsValue(NOTHING)) {
+                return both;
+            }
+            TreeMap<String, Value> copy = new TreeMap<>(both.entries);
             copy.values().removeIf(Nothing.class::isInstance);
             return new Entries(copy);
         }
