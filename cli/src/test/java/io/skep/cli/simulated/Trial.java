@@ -41,7 +41,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +48,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -69,13 +69,16 @@ public final class Trial implements AutoCloseable {
     private static final Path DISK = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final Shape NOTHING = Shape.of("");
-    private static final Topology NO_TOPOLOGY = topology(NOTHING);
+
+    private static final int REMEMBERED = 2_000;
+
+    /** Trials want the same topologies again and again. */
+    private static final Map<Shape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
 
     private final FakePace pace = new FakePace();
     private final MemoryStore store = new MemoryStore(FORM);
     private final Path ownFolder;
     private final SimulatedWorld world;
-    private final Map<Shape, Topology> topologies = new HashMap<>(Map.of(NOTHING, NO_TOPOLOGY));
     private final List<String> said = new ArrayList<>();
     private final List<String> misdeeds = new ArrayList<>();
     private Life life = Life.whole();
@@ -227,8 +230,7 @@ public final class Trial implements AutoCloseable {
 
     private Ending process(Operation operation, Shape shape, PlanOptions options) throws InterruptedException {
         return process(operation, Optional.of(shape), (setting, _) -> {
-            Planning planning =
-                    new PlanStory(setting).tell(topologies.computeIfAbsent(shape, Trial::topology), options);
+            Planning planning = new PlanStory(setting).tell(remembered(shape), options);
             return new Planned(
                     planning.plan(),
                     planning.diagnostics().list().stream()
@@ -325,6 +327,13 @@ public final class Trial implements AutoCloseable {
     /** The swarms that somebody else made a network in. */
     public Set<String> seenSwarms() {
         return seenSwarms;
+    }
+
+    private static Topology remembered(Shape shape) {
+        if (TOPOLOGIES.size() > REMEMBERED) {
+            TOPOLOGIES.clear();
+        }
+        return TOPOLOGIES.computeIfAbsent(shape, Trial::topology);
     }
 
     /** The topology of a shape, complete. */
