@@ -1,6 +1,7 @@
 #!/bin/sh
 # Gives a host of Debian trixie the package tools of other systems, and a repository for each with two real engines in it: trixie's programs and sid's,
-# packed under the names that those systems use. As theirs, the packages neither start the engine nor enable it. Runs as root while an image is built.
+# packed under the names that those systems use. As theirs, the packages neither start the engine nor enable it. Runs as root while an image is built;
+# become.sh among the tests of provision makes one of those systems of such a host.
 set -eu
 export DEBIAN_FRONTEND=noninteractive
 sed s/trixie/sid/g /etc/apt/sources.list > /etc/apt/sources.list.d/sid.list
@@ -64,27 +65,3 @@ gpg --armor --export > /srv/rocky/gpg
 find /srv -name '*.rpm' -exec rpmsign --addsign --key-id "$(cat /srv/fingerprint)" {} + > /dev/null
 for folder in /srv/rocky/9/x86_64/stable /srv/fedora /srv/amzn /srv/opensuse-leap; do createrepo_c -q $folder; done
 rm -rf /srv/make
-
-# become SYSTEM VERSION TOOL: the host says so of itself, and has that one tool and its repository.
-cat > /srv/become <<'END'
-#!/bin/sh
-set -eu
-rm /etc/os-release
-printf 'ID=%s\nVERSION_ID=%s\n' "$1" "$2" > /etc/os-release
-cd /usr/bin
-for tool in apt-get dpkg-query dnf zypper pacman; do [ $tool = "$3" ] || rm $tool; done
-[ "$3" != dnf5 ] || ln -s dnf5 dnf
-mkdir -p /etc/dnf/vars /etc/yum.repos.d /etc/zypp/repos.d
-echo "$2" > /etc/dnf/vars/releasever
-repository="[$1]\nname=$1\nbaseurl=file:///srv/$1\nenabled=1\ngpgkey=file:///srv/rocky/gpg\n"
-case $1 in
-fedora | amzn) printf "${repository}gpgcheck=1\n" > "/etc/yum.repos.d/$1.repo" ;;
-opensuse-leap)
-  # This zypper does not understand what this rpm says of a signature.
-  printf "${repository}gpgcheck=0\n" > "/etc/zypp/repos.d/$1.repo"
-  rpm -i --nosignature /srv/opensuse-leap/*/glibc-*.rpm
-  ;;
-arch) printf '[options]\nArchitecture = auto\nSigLevel = Never\n[extra]\nServer = file:///srv/arch\n' > /etc/pacman.conf ;;
-esac
-END
-chmod +x /srv/become

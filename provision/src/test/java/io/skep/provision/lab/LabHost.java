@@ -69,6 +69,11 @@ public final class LabHost implements AutoCloseable {
         }
     }
 
+    /** Puts a file of this machine there, past SSH. */
+    public void copy(Path file, String path) {
+        Local.run(List.of("docker", "cp", file.toString(), container.getContainerId() + ":" + path));
+    }
+
     /** Shuts it down and starts it again; it may have another address then. */
     public void reboot() {
         Local.run(List.of("docker", "restart", "-t", "60", container.getContainerId()));

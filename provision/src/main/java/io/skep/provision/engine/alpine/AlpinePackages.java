@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The package {@code docker} of Alpine, which is in its repository "community". It is held by its version in {@code /etc/apk/world}, where apk
- * notes what was asked for.
+ * notes what was asked for; and so are the packages that have its programs, since it may take any version of them.
  */
 public final class AlpinePackages implements EngineInstaller {
 
     /** Of {@code apk policy}: below the package's name its versions, each followed by where it comes from. */
     private static final Pattern VERSION = Pattern.compile("(?m)^ {2}(\\d\\S*):$");
+
+    private static final List<String> PACKAGES = List.of("docker", "docker-engine", "docker-cli");
 
     @Override
     public boolean fits(HostFacts facts) {
@@ -63,7 +66,9 @@ public final class AlpinePackages implements EngineInstaller {
         String exact = version.or(() -> versions(printed).stream().findFirst())
                 .map(each -> "=" + each)
                 .orElse("");
-        return PackageScript.of("apk --wait 600 add docker" + exact + "\n");
+        return PackageScript.of(PACKAGES.stream()
+                .map(name -> name + exact)
+                .collect(Collectors.joining(" ", "apk --wait 600 add ", "\n")));
     }
 
     @Override
@@ -73,13 +78,13 @@ public final class AlpinePackages implements EngineInstaller {
 
     @Override
     public Command release() {
-        return Command.changing("sed", "-i", "s/^docker=.*/docker/", "/etc/apk/world");
+        return Command.changing("sed", "-i", "-E", "s/^(" + String.join("|", PACKAGES) + ")=.*/\\1/", "/etc/apk/world");
     }
 
     @Override
     public Optional<Command> uninstall() {
-        return Optional.of(
-                PackageScript.of("rc-update del docker default\n! apk info -e docker || apk --wait 600 del docker\n"));
+        return Optional.of(PackageScript.of("rc-update del docker default\n! apk info -e docker || apk --wait 600 del "
+                + String.join(" ", PACKAGES) + "\n"));
     }
 
     @Override

@@ -31,9 +31,11 @@ class AlpinePackagesTest {
     @Test
     void a_version_that_is_written_down_is_a_hold_so_there_always_is_one() {
         assertThat(packages.install(Optional.of("28.3.3-r1"), POLICY).line())
-                .isEqualTo("sh -c 'apk --wait 600 add docker=28.3.3-r1\n'");
-        assertThat(packages.install(Optional.empty(), POLICY).line()).contains("add docker=28.3.3-r4\n");
-        assertThat(packages.release().line()).isEqualTo("sed -i 's/^docker=.*/docker/' /etc/apk/world");
+                .isEqualTo(
+                        "sh -c 'apk --wait 600 add docker=28.3.3-r1 docker-engine=28.3.3-r1 docker-cli=28.3.3-r1\n'");
+        assertThat(packages.install(Optional.empty(), POLICY).line()).contains("add docker=28.3.3-r4 ");
+        assertThat(packages.release().line())
+                .isEqualTo("sed -i -E 's/^(docker|docker-engine|docker-cli)=.*/\\1/' /etc/apk/world");
     }
 
     @Test

@@ -1,0 +1,124 @@
+#!/bin/sh
+# A host of bin/other-systems.sh plays a system: it says so of itself, and has that one package tool and its repository.
+# usage: become.sh SYSTEM VERSION TOOL
+set -eu
+system=$1 release=$2 kept=$3
+
+# Unpacks each engine into a folder named by its version.
+engines() {
+  mkdir -p /srv/engines "/srv/$system"
+  cd /srv/engines
+  for package in /srv/amzn/*/docker-*.rpm; do
+    version=$(basename "$package" | cut -d - -f 2)
+    mkdir "$version"
+    rpm2archive --nocompression - < "$package" | tar -x -C "$version"
+  done
+}
+
+rpm_repository() {
+  mkdir -p /etc/dnf/vars "$1"
+  echo "$release" > /etc/dnf/vars/releasever
+  printf '[%s]\nname=%s\nbaseurl=file:///srv/%s\nenabled=1\ngpgkey=file:///srv/rocky/gpg\ngpgcheck=%s\n' "$system" "$system" "$system" "$2" > "$1/$system.repo"
+}
+
+# One package with both programs, which starts the engine and leaves it running when it is upgraded.
+ubuntu() {
+  engines
+  for version in *; do
+    mkdir "$version/DEBIAN"
+    printf 'Package: docker.io\nVersion: %s-0ubuntu1~%s.1\nArchitecture: amd64\nMaintainer: -\nDescription: -\n' "$version" "$release" > "$version/DEBIAN/control"
+    printf '#!/bin/sh\nsystemctl daemon-reload\nsystemctl enable --now docker.socket docker.service\n' > "$version/DEBIAN/postinst"
+    chmod +x "$version/DEBIAN/postinst"
+    dpkg-deb -Znone --build "$version" "/srv/ubuntu/$version.deb" > /dev/null
+  done
+  cd /srv/ubuntu
+  for package in *.deb; do
+    dpkg-deb -f "$package"
+    printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "$package" "$(wc -c < "$package")" "$(sha256sum "$package" | cut -c -64)"
+  done > Packages
+  rm -r /etc/apt/sources.list.d/* /var/lib/apt/lists/*
+  echo 'deb [trusted=yes] file:/srv/ubuntu ./' > /etc/apt/sources.list
+}
+
+# The engine is a part of /usr, which cannot be written to, and starts when its socket is first used.
+flatcar() {
+  engines
+  cp -a "$(ls | head -1)/usr" /
+  systemctl daemon-reload
+  systemctl enable --quiet --now docker.socket
+}
+
+# BusyBox is the first process, the shell and every program it knows; OpenRC starts services. Takes effect when the host starts again.
+alpine() {
+  cd /tmp
+  apt-get -qq update
+  apt-get -qq download busybox openrc librc1t64 libeinfo1
+  for package in *.deb; do dpkg-deb -x "$package" /; done
+  rm -rf /etc/init.d/* /etc/runlevels/*
+  engines
+  install /srv/apk /usr/sbin/apk
+  mkdir -p /etc/apk/keys /etc/runlevels/default /srv/alpine/x86_64 /lib/apk/db ../openrc/etc/init.d ../openrc/etc/conf.d
+  echo 'DOCKER_OPTS=""' > ../openrc/etc/conf.d/docker
+  cat > ../openrc/etc/init.d/docker <<'END'
+#!/usr/sbin/openrc-run
+supervisor=supervise-daemon
+command=/usr/sbin/dockerd
+command_args=$DOCKER_OPTS
+output_log=/var/log/docker.log
+error_log=$output_log
+retry=60
+start_pre() {
+  for each in blkio cpuset devices freezer memory pids; do
+    [ -d /sys/fs/cgroup/$each ] || { mkdir /sys/fs/cgroup/$each && mount -t cgroup -o $each cgroup /sys/fs/cgroup/$each; }
+  done
+}
+END
+  chmod +x ../openrc/etc/init.d/docker
+  openssl genrsa -out /srv/key 2048
+  openssl rsa -in /srv/key -pubout -out /etc/apk/keys/key.pub 2> /dev/null
+  for version in *; do
+    rm -r "$version/usr/lib"
+    mkdir -p "cli-$version/usr/bin"
+    mv "$version/usr/bin/docker" "cli-$version/usr/bin"
+    apk_of docker-engine --files "$version"
+    apk_of docker-cli --files "cli-$version"
+    apk_of docker-openrc --files ../openrc --info "install-if:docker-engine=$version-r0"
+    # The worse of the two ways in which Alpine has written it: any version of its parts will do.
+    apk_of docker --info 'depends:docker-engine docker-cli'
+  done
+  apk --sign-key /srv/key mkndx --quiet --output /srv/alpine/x86_64/Packages.adb /srv/alpine/x86_64/*.apk
+  echo /srv/alpine/x86_64/Packages.adb > /etc/apk/repositories
+  touch /etc/apk/world /lib/apk/db/installed
+  printf '%s\n' '::sysinit:/bin/mkdir -p /run/sshd' '::sysinit:/usr/sbin/openrc sysinit' '::wait:/usr/sbin/openrc default' \
+    '::respawn:/usr/sbin/sshd -D' > /etc/inittab
+  sed -i 's,/bin/bash,/bin/sh,' /etc/passwd
+  for applet in $(busybox --list); do
+    busybox ln -sf /usr/bin/busybox "$(command -v "$applet" | busybox grep / || echo "/usr/bin/$applet")"
+  done
+  rm -f /usr/bin/bash /usr/bin/perl /usr/bin/systemctl /usr/bin/gpasswd /usr/sbin/user* /usr/sbin/group* /usr/sbin/service /usr/sbin/runuser
+}
+
+apk_of() {
+  name=$1
+  shift
+  apk --sign-key /srv/key mkpkg --compression none --info "name:$name" --info "version:$version-r0" --info arch:x86_64 \
+    --output "/srv/alpine/x86_64/$name-$version-r0.apk" "$@"
+}
+
+rm /etc/os-release
+printf 'ID=%s\nVERSION_ID=%s\n' "$system" "$release" > /etc/os-release
+case $system in
+rocky) mkdir -p /etc/dnf/vars /etc/yum.repos.d && echo "$release" > /etc/dnf/vars/releasever ;;
+fedora | amzn) rpm_repository /etc/yum.repos.d 1 ;;
+opensuse-leap)
+  # This zypper does not understand what this rpm says of a signature.
+  rpm_repository /etc/zypp/repos.d 0
+  rpm -i --nosignature /srv/opensuse-leap/*/glibc-*.rpm
+  ;;
+arch) printf '[options]\nArchitecture = auto\nSigLevel = Never\n[extra]\nServer = file:///srv/arch\n' > /etc/pacman.conf ;;
+*) "$system" ;;
+esac
+for tool in apt-get dnf zypper pacman; do [ $tool = "$kept" ] || rm /usr/bin/$tool; done
+[ "$kept" = apt-get ] || rm /usr/bin/dpkg-query
+[ "$kept" != dnf5 ] || ln -s dnf5 /usr/bin/dnf
+[ "$system" != flatcar ] || mount --bind -o ro /usr /usr
