@@ -192,12 +192,14 @@ class ReplacedManagersTest {
     void the_only_manager_is_found_where_another_was_made_that_by_hand() throws IOException {
         Files.writeString(
                 folder.resolve("main.hcl"),
-                TOPOLOGY.replace("\"manager\"", "count.index == 0 ? \"manager\" : \"worker\""));
+                TOPOLOGY.replace("\"manager\"", "count.index == 1 ? \"manager\" : \"worker\""));
         typed(0, "apply", "-auto-approve");
-        byHand("m-1", "manager");
-        byHand("m-0", "worker");
+        byHand("m-2", "manager");
+        byHand("m-1", "worker");
 
-        assertThat(typed(0, "apply", "-auto-approve")).contains("Promote m-0", "Demote m-1");
+        assertThat(typed(0, "apply", "-auto-approve", "-parallelism=1"))
+                .contains("Promote m-1", "Demote m-2")
+                .doesNotContain("Join");
 
         assertThat(typed(0, "plan", "-detailed-exitcode")).contains("No changes.");
     }

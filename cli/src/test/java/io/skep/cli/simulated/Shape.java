@@ -121,7 +121,13 @@ public record Shape(
             text.append("}\n");
         });
         if (managers() > 0) {
-            text.append("swarm {}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
+            text.append("swarm {\n");
+            for (String key : List.of("autolock", "task_history_limit")) {
+                if (settings.containsKey(key)) {
+                    text.append("  %s = %s\n".formatted(key, settings.get(key)));
+                }
+            }
+            text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
             for (String key : List.of("mtu", "subnet")) {
                 if (settings.containsKey(key)) {
                     text.append("  %s = \"%s\"\n".formatted(key, settings.get(key)));

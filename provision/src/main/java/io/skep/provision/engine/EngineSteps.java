@@ -123,7 +123,11 @@ final class EngineSteps {
     /** The part in a swarm that is seen to after the engine, which then takes tasks again and tells what went wrong. */
     private static String followed(Planned planned, Address address) {
         Address node = address.as("node");
-        return planned.change(node) instanceof Change.Update ? node.toString() : "";
+        boolean stands = planned.change(node) instanceof Change.Update
+                || (planned.change(node) instanceof Change.Create create
+                        && create.resumed()
+                        && planned.seen(node) instanceof Seen.Present);
+        return stands ? node.toString() : "";
     }
 
     /**

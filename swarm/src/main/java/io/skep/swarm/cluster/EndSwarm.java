@@ -5,6 +5,7 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Seen;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Names;
@@ -12,6 +13,7 @@ import io.skep.swarm.document.OwnLabels;
 import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,17 +34,24 @@ public record EndSwarm(Address address) implements Step {
 
     @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
+        end(world);
+        // A swarm that is begun after this one must not be looked for under its id.
+        return Entries.of(Map.of(
+                Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING));
+    }
+
+    private void end(World world) throws RemoteException, InterruptedException {
         Optional<Address> host =
                 Values.textOf(world.outputs(address), Cluster.FIRST_MANAGER).map(Address::parse);
         if (host.isEmpty() || world.seen(host.get()) instanceof Seen.Absent) {
-            return Entries.NONE;
+            return;
         }
         Membership membership;
         try {
             membership = Membership.of(Engines.look(world, host.get()));
         } catch (RemoteException silent) {
             world.say(Names.shown(host.get()) + " does not answer and cannot be asked to leave: " + Words.of(silent));
-            return Entries.NONE;
+            return;
         }
         boolean ours = membership.manager()
                 && Cluster.id(world).filter(membership.clusterId()::equals).isPresent()
@@ -56,7 +65,6 @@ public record EndSwarm(Address address) implements Step {
         if (ours) {
             leave(Engines.act(world, host.get()), host.get());
         }
-        return Entries.NONE;
     }
 
     private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {

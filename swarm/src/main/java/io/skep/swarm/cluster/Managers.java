@@ -42,6 +42,9 @@ public final class Managers {
         record Silent(String why, Optional<Headless> headless) implements Found {}
     }
 
+    /** A manager that is not recorded as one: nothing leads to it between the look at the one it followed and the look at itself. */
+    private record Successor(Address host) {}
+
     /** Something done through a manager, safe to do again through another one. */
     public interface Act<T> {
         T on(EngineApi manager) throws RemoteException, InterruptedException;
@@ -89,6 +92,7 @@ public final class Managers {
         TreeSet<Address> leaderless = new TreeSet<>();
         TreeMap<Address, String> others = new TreeMap<>();
         NavigableSet<Address> recorded = recorded(window);
+        window.hints().of(Successor.class).ifPresent(successor -> recorded.add(successor.host()));
         List<Address> hosts = new ArrayList<>(hosts(window, recorded));
         Collection<Address> witnesses = recorded.isEmpty() ? List.copyOf(hosts) : recorded;
         for (int index = 0; index < hosts.size(); index++) {
@@ -99,6 +103,9 @@ public final class Managers {
                 Membership membership = Membership.of(engine);
                 Optional<String> why = unfit(window, host, membership);
                 if (why.isEmpty()) {
+                    if (!counts) {
+                        window.hints().leave(new Successor(host));
+                    }
                     return new Found.Reached(host, engine, membership);
                 }
                 successors(window, membership).stream()

@@ -165,6 +165,10 @@ public final class SwarmType implements ResourceType {
             steps.add(new EndSwarm(address));
         }
         steps.add(new InitSwarm(address, first, after, nodeSpec(planned, first)));
+        if (stays.isPresent()) {
+            // It was begun with what was wanted then.
+            steps.add(new UpdateSwarm(address, after, Entries.NONE));
+        }
         return steps;
     }
 

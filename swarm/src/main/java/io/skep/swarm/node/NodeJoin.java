@@ -22,15 +22,33 @@ record NodeJoin(Address address, Entries after, Planned planned) {
 
     /** Of a node that is not recorded, which may have been begun. */
     List<Step> steps() {
-        List<Step> steps = new ArrayList<>(begunAsManager() ? asWorker() : joined());
-        if (!begunAsManager() && planned.begun(address)) {
-            steps.addFirst(new RemoveBrokenJoin(address));
+        List<Step> steps = new ArrayList<>(returnsBeforeSwarm() ? List.of() : completed());
+        steps.addAll(afterFirst());
+        steps.addAll(afterLast());
+        return steps;
+    }
+
+    /** What of that comes before the swarm's own settings are changed, for the reason that {@link NodeUpdate} tells. */
+    List<Step> beforeSwarm() {
+        return returnsBeforeSwarm() ? completed() : List.of();
+    }
+
+    private boolean returnsBeforeSwarm() {
+        return planned.change(Cluster.ADDRESS) instanceof Change.Update && isChecked();
+    }
+
+    private List<Step> completed() {
+        List<Step> steps = new ArrayList<>();
+        if (Memberships.mayBeLocked(after) && found().isPresent()) {
+            steps.add(new UnlockNode(address));
         }
+        if (!begunAsManager() && planned.begun(address)) {
+            steps.add(new RemoveBrokenJoin(address));
+        }
+        steps.addAll(begunAsManager() ? asWorker() : joined());
         if (isChecked()) {
             steps.add(NodeUpdate.check(address, planned));
         }
-        steps.addAll(afterFirst());
-        steps.addAll(afterLast());
         return steps;
     }
 
@@ -55,8 +73,18 @@ record NodeJoin(Address address, Entries after, Planned planned) {
 
     /** Whether it is a node already, and is drained for its engine by this run or was by an earlier one. */
     private boolean isChecked() {
-        return planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
-                && (Outage.comes(planned, address) || Noted.in(outputs).isPresent());
+        return found().filter(outputs ->
+                        Outage.comes(planned, address) || Noted.in(outputs).isPresent())
+                .isPresent();
+    }
+
+    /** The outputs of the node that an earlier run made of the host; empty where there is none, or it does not stay. */
+    private Optional<Entries> found() {
+        return planned.change(address) instanceof Change.Create create
+                        && create.resumed()
+                        && planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
+                ? Optional.of(outputs)
+                : Optional.empty();
     }
 
     /** Whether a run that was broken off made it a manager, where it is now to be a worker. */

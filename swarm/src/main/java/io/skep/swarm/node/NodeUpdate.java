@@ -33,7 +33,10 @@ record NodeUpdate(Change.Update change, Planned planned) {
         Address address = change.address();
         boolean unrecorded = planned.change(address) instanceof Change.Create;
         if (need.address().equals(Cluster.ADDRESS)) {
-            return !unrecorded && returnsBeforeSwarm() ? changed() : List.of();
+            if (unrecorded) {
+                return new NodeJoin(address, change.after(), planned).beforeSwarm();
+            }
+            return returnsBeforeSwarm() ? changed() : List.of();
         }
         List<Step> steps = new ArrayList<>();
         if (need.address().kind().equals(Outage.ENGINE)) {

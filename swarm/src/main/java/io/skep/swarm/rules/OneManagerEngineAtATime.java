@@ -7,6 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Severity;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Cluster;
@@ -80,7 +81,23 @@ public final class OneManagerEngineAtATime implements OrderRule {
         List<Diagnostic> said = new ArrayList<>(unwatched(graph, planned, engines));
         later.forEach(engine -> judged(planned, then.without(gone(graph, removals, engine)), node(engine))
                 .ifPresent(said::add));
+        if (wait && planned.change(Cluster.ADDRESS) instanceof Change.Update) {
+            tooLate(graph, planned, now, later, removals).ifPresent(said::add);
+        }
         return said;
+    }
+
+    /** Nodes come after the swarm's own settings are changed, and these after the engines of its managers: none is there in time. */
+    private static Optional<Diagnostic> tooLate(
+            StepGraph graph, Planned planned, Majority now, List<Stretch> engines, List<Stretch> removals) {
+        return engines.stream()
+                .map(engine -> judged(planned, now.without(gone(graph, removals, engine)), node(engine)))
+                .flatMap(Optional::stream)
+                .filter(said -> said.severity() == Severity.ERROR)
+                .findFirst()
+                .map(said -> said.withHint(
+                        "The managers that are to come would do, but they wait for the change in the block swarm."
+                                + " Apply first without that change, and then with it."));
     }
 
     /** The steps that may take the engine of a manager away. */

@@ -77,7 +77,9 @@ class SwarmTypeTest {
                         new EndSwarm(Cluster.ADDRESS),
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
         assertThat(new SwarmType().steps(create, planned.wants(Address.of("node", "a"), Fleet.spec("worker"))))
-                .containsExactly(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
+                .containsExactly(
+                        new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE),
+                        new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE));
     }
 
     @Test
@@ -134,11 +136,13 @@ class SwarmTypeTest {
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         Entries recorded = fleet.world.outputs(Cluster.ADDRESS);
         fleet.world.run(end);
+        assertThat(Cluster.id(fleet.world)).isEmpty();
+        fleet.world.learned(Cluster.ADDRESS, recorded);
         FakeWorld theirs = new FakeWorld(new Ownership("theirs", "another")).with("a", "10.0.0.10", fleet.engine("a"));
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
         fleet.world.run(end);
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
-        assertThat(recorded).isEqualTo(fleet.world.outputs(Cluster.ADDRESS));
+        fleet.world.learned(Cluster.ADDRESS, recorded);
         fleet.world.vanish("a");
         fleet.world.run(end);
     }
