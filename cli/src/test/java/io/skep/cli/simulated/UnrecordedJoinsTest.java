@@ -65,6 +65,19 @@ class UnrecordedJoinsTest {
         }
     }
 
+    @Test
+    void the_only_manager_so_far_is_not_restarted_into_its_lock() throws Exception {
+        Operation killed = killedOnce(List.of(), THREE + ":version=27.5 :autolock=true", nodes(1));
+        try (Trial trial = new Trial("unrecorded")) {
+            trial.perform(killed);
+
+            Trial.Ending ending = trial.perform(Operation.apply(Shape.of(THREE + ":version=28.5 :autolock=true")));
+
+            assertThat(ending.plan()).isEmpty();
+            assertThat(ending.refusal()).anyMatch(said -> said.contains("The only manager's engine may restart"));
+        }
+    }
+
     private static Predicate<Trial> nodes(int count) {
         return trial -> trial.world().swarms().stream()
                 .anyMatch(swarm -> swarm.objects("nodes").size() >= count);

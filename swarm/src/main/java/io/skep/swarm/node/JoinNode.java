@@ -97,6 +97,11 @@ public record JoinNode(Address address, Entries spec) implements Step {
             world.say("An earlier join of " + address.label() + " failed; it leaves and joins anew");
             return false;
         }
+        if (membership.locked() && Memberships.recordedId(world, address).isPresent()) {
+            throw new RemoteException(
+                    address.label() + ": its engine has started again and is locked; run skep apply, which unlocks it",
+                    false);
+        }
         String id = membership.nodeId();
         boolean known = !id.isEmpty()
                 && Managers.act(world, manager -> manager.find(Memberships.route(id)))

@@ -29,7 +29,11 @@ public record RecogniseNode(Address address) implements Step {
     @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         EngineApi engine = Engines.act(world, address);
-        String id = Membership.of(engine).nodeId();
-        return Memberships.outputs(engine.object(Memberships.route(id)));
+        Membership membership = Membership.of(engine);
+        if (membership.locked() && Memberships.recordedId(world, address).isPresent()) {
+            // It cannot tell before it is unlocked, and has told before.
+            return Entries.NONE;
+        }
+        return Memberships.outputs(engine.object(Memberships.route(membership.nodeId())));
     }
 }

@@ -1,11 +1,13 @@
 package io.skep.swarm.rules;
 
 import io.skep.plans.plan.StepGraph;
+import io.skep.plans.plan.StepGraph.Node;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.node.DemoteNode;
+import io.skep.swarm.node.UnlockNode;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +57,14 @@ record Majority(Set<Address> managers, Set<Address> answering) {
         TreeSet<Address> less = new TreeSet<>(answering);
         less.removeAll(gone);
         return new Majority(fewer, less);
+    }
+
+    /** The same when a step begins: managers that are unlocked before it answer by then. */
+    Majority at(StepGraph graph, Node step) {
+        TreeSet<Address> unlocked = new TreeSet<>(managers);
+        unlocked.removeIf(manager -> graph.steps(manager).stream()
+                .noneMatch(each -> each.step() instanceof UnlockNode && graph.comesAfter(step, each)));
+        return with(unlocked);
     }
 
     /** How many answer beside one of them. */

@@ -49,6 +49,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .toList();
         Set<Address> going = Orders.having(graph, DemoteNode.class);
         Majority now = Majority.seen(graph, planned);
+        unlockFirst(graph, now, engines);
         // One that an earlier run made a manager, and could not record, is missed when it restarts like any other.
         Set<Address> coming = new TreeSet<>(Orders.coming(graph));
         coming.removeAll(now.answering());
@@ -57,8 +58,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
         List<Stretch> removals = Orders.removals(graph, node -> going.contains(node) && !again.contains(node));
         boolean wait = !coming.isEmpty()
                 && !engines.stream()
-                        .allMatch(engine ->
-                                now.without(gone(graph, removals, engine)).spares(node(engine)));
+                        .allMatch(engine -> during(graph, now, removals, engine).spares(node(engine)));
         // Who comes has its engine changed before; nobody is missed while that restarts.
         List<Stretch> first = engines.stream()
                 .filter(engine -> wait && coming.contains(node(engine)))
@@ -72,32 +72,32 @@ public final class OneManagerEngineAtATime implements OrderRule {
         }
         Majority then = wait ? now.with(coming) : now;
         boolean afterwards =
-                later.stream().anyMatch(engine -> missed(then.without(gone(graph, removals, engine)), node(engine)));
+                later.stream().anyMatch(engine -> missed(during(graph, then, removals, engine), node(engine)));
         if (afterwards) {
             Orders.order(graph, removals, later);
         }
         Orders.order(graph, later, Orders.additions(graph, node -> !wait || !coming.contains(node)));
         Orders.order(graph, later, Orders.removals(graph, going::contains));
         List<Diagnostic> said = new ArrayList<>(unwatched(graph, planned, engines));
-        later.forEach(engine -> judged(planned, then.without(gone(graph, removals, engine)), node(engine))
+        later.forEach(engine -> judged(planned, during(graph, then, removals, engine), node(engine))
                 .ifPresent(said::add));
-        if (wait && planned.change(Cluster.ADDRESS) instanceof Change.Update) {
+        if (wait && !(planned.change(Cluster.ADDRESS) instanceof Change.NoOp)) {
             tooLate(graph, planned, now, later, removals).ifPresent(said::add);
         }
         return said;
     }
 
-    /** Nodes come after the swarm's own settings are changed, and these after the engines of its managers: none is there in time. */
+    /** Nodes come after the swarm is made or changed, and that after the engines of its managers: none is there in time. */
     private static Optional<Diagnostic> tooLate(
             StepGraph graph, Planned planned, Majority now, List<Stretch> engines, List<Stretch> removals) {
+        String hint = "The managers that are to come would do, but they wait for the swarm, and it for the engines."
+                + " Apply first without the change of the engines, and then with it.";
         return engines.stream()
-                .map(engine -> judged(planned, now.without(gone(graph, removals, engine)), node(engine)))
-                .flatMap(Optional::stream)
-                .filter(said -> said.severity() == Severity.ERROR)
+                .flatMap(engine -> judged(planned, during(graph, now, removals, engine), node(engine)).stream())
                 .findFirst()
-                .map(said -> said.withHint(
-                        "The managers that are to come would do, but they wait for the change in the block swarm."
-                                + " Apply first without that change, and then with it."));
+                .map(said -> said.severity() == Severity.ERROR || locks(planned)
+                        ? Diagnostic.error(said.summary(), said.detail()).withHint(hint)
+                        : said.withHint(hint));
     }
 
     /** The steps that may take the engine of a manager away. */
@@ -130,13 +130,24 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .withHint("To have them go one after the other, type it without -refresh=false: skep apply" + targets));
     }
 
-    /** Those that are no managers any more when an engine is changed. */
-    private static Set<Address> gone(StepGraph graph, List<Stretch> removals, Stretch engine) {
+    /** A manager that an earlier run left locked is missed until it is unlocked. */
+    private static void unlockFirst(StepGraph graph, Majority now, List<Stretch> engines) {
+        List<Stretch> locked = Orders.stretches(
+                graph,
+                "node",
+                step -> step instanceof UnlockNode
+                        && now.managers().contains(step.address())
+                        && !now.answering().contains(step.address()));
+        Orders.order(graph, locked, engines);
+    }
+
+    /** The managers while an engine is changed: some have gone by then, and some are unlocked. */
+    private static Majority during(StepGraph graph, Majority majority, List<Stretch> removals, Stretch engine) {
         TreeSet<Address> gone = new TreeSet<>();
         removals.stream()
                 .filter(removal -> graph.comesAfter(engine.first(), removal.last()))
                 .forEach(removal -> gone.add(removal.first().step().address()));
-        return gone;
+        return majority.at(graph, engine.first()).without(gone);
     }
 
     /**
@@ -183,16 +194,19 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     private static Diagnostic alone(Planned planned, Address node) {
-        boolean locks = planned.spec(Cluster.ADDRESS)
-                .flatMap(swarm -> Values.boolOf(swarm, "autolock"))
-                .orElse(false);
         return Diagnostic.warning(
                         "The only manager's engine may restart",
                         "While the engine of " + node.label() + " restarts nobody manages the swarm.")
                 .withHint(
-                        locks
+                        locks(planned)
                                 ? "It comes back locked, and without its key the swarm is lost. Keep what docker swarm unlock-key prints there NOW, for: skep swarm unlock"
                                 : "Three managers would go on.");
+    }
+
+    private static boolean locks(Planned planned) {
+        return planned.spec(Cluster.ADDRESS)
+                .flatMap(swarm -> Values.boolOf(swarm, "autolock"))
+                .orElse(false);
     }
 
     private static boolean managersChange(StepGraph graph, Planned planned, Address changed) {

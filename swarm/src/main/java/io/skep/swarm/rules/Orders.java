@@ -42,10 +42,18 @@ final class Orders {
         }
     }
 
-    /** Each stretch begins after the one before it has ended. */
+    /**
+     * Each stretch begins after those before it have ended. Every pair is seen to: one that must come earlier than its place, as a canary does, is
+     * no link between its neighbours.
+     */
     static void chain(StepGraph graph, List<Stretch> stretches) {
         for (int index = 1; index < stretches.size(); index++) {
-            order(graph, stretches.get(index - 1).last(), stretches.get(index).first());
+            Node first = stretches.get(index).first();
+            for (Stretch earlier : stretches.subList(0, index).reversed()) {
+                if (!graph.comesAfter(first, earlier.last())) {
+                    order(graph, earlier.last(), first);
+                }
+            }
         }
     }
 

@@ -77,6 +77,7 @@ class RollingUpgradeTest {
         ruled();
 
         assertThat(turns()).containsExactly("b", "d", "a", "c");
+        assertThat(graph.ordered("node.a:CheckUpgraded", "node.c:MakeWay")).isTrue();
     }
 
     @Test
