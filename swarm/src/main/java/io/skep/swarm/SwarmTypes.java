@@ -6,6 +6,7 @@ import io.skep.plans.resource.Resource;
 import io.skep.plans.resource.ResourceType;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.BlockType;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
@@ -24,6 +25,7 @@ import io.skep.swarm.rules.EngineBeforeSwarm;
 import io.skep.swarm.rules.KeepQuorum;
 import io.skep.swarm.rules.LegacyBeforeSwarmMode;
 import io.skep.swarm.rules.MajorityRemains;
+import io.skep.swarm.rules.ManagersAreUnlocked;
 import io.skep.swarm.rules.MeshStays;
 import io.skep.swarm.rules.NetworksAreSpelled;
 import io.skep.swarm.rules.OneManagerEngineAtATime;
@@ -31,6 +33,7 @@ import io.skep.swarm.rules.PortsApart;
 import io.skep.swarm.rules.RemoveServicesBeforeNodes;
 import io.skep.swarm.rules.RollingUpgrade;
 import io.skep.swarm.rules.ServicesKeepTheirNetworks;
+import io.skep.swarm.rules.SettingsBetweenNodes;
 import io.skep.swarm.rules.SubnetsApart;
 import io.skep.swarm.rules.SubnetsHold;
 import io.skep.swarm.rules.SwarmStays;
@@ -94,7 +97,9 @@ public final class SwarmTypes {
                 new EncryptedOverlaysCarry(),
                 new RollingUpgrade(),
                 new OneManagerEngineAtATime(),
+                new ManagersAreUnlocked(),
                 new TokensAfterJoins(),
+                new SettingsBetweenNodes(),
                 new RemoveServicesBeforeNodes(),
                 new WorkersBeforeServices(),
                 new MeshStays(),
@@ -127,10 +132,11 @@ public final class SwarmTypes {
                     .forEach(node -> needs.add(node.address().as("engine")));
             return new Resource(swarm.address(), swarm.spec(), needs, swarm.place());
         });
-        boolean autolock = Optional.ofNullable(completed.get(Cluster.ADDRESS))
-                .flatMap(swarm -> Values.boolOf(swarm.spec(), "autolock"))
-                .orElse(false);
-        if (autolock) {
+        // Also where it is to be off: it is on until the swarm has been changed.
+        boolean autolockIsNamed = Optional.ofNullable(completed.get(Cluster.ADDRESS))
+                .flatMap(swarm -> Values.boolOf(swarm.spec(), Autolock.SETTING))
+                .isPresent();
+        if (autolockIsNamed) {
             nodes.forEach(node -> completed.put(node.address(), NodeType.unlocked(node)));
         }
         ConfigNetworks.complete(completed);

@@ -33,7 +33,7 @@ class SwarmTypesTest {
                 .distinct() // secrets and configs share theirs
                 .map(Map.Entry::getKey)
                 .toList();
-        assertThat(names).doesNotHaveDuplicates().hasSize(51);
+        assertThat(names).doesNotHaveDuplicates().hasSize(52);
         for (ResourceType type : SwarmTypes.resources()) {
             type.acts().forEach((name, act) -> assertThat(act.getSimpleName()).isEqualTo(name));
         }

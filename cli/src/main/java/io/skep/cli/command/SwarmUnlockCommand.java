@@ -6,6 +6,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Membership;
 import io.skep.swarm.engineapi.EngineApi;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Mixin;
                 "Unlock the managers of an autolocked swarm with the key in SKEP_UNLOCK_KEY; needed only when all of"
                         + " them are locked.")
 public final class SwarmUnlockCommand implements Callable<Integer> {
-    private static final String KEY = "SKEP_UNLOCK_KEY";
+    private static final String KEY = Autolock.VARIABLE;
 
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -162,6 +162,7 @@ final class Work implements AutoCloseable {
                 store(),
                 connections,
                 rooms.logins(skep.around().environment()),
+                name -> Optional.ofNullable(skep.environment().get(name)),
                 resolving,
                 listener,
                 skep.around().pace(),

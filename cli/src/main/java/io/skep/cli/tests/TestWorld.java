@@ -76,6 +76,7 @@ final class TestWorld implements AutoCloseable {
                 store,
                 new WorldHosts(world),
                 Logins.NONE,
+                _ -> Optional.empty(),
                 resolving,
                 _ -> {},
                 pace,

@@ -35,6 +35,8 @@ class KilledEverywhereTest {
         "create, 60",
         "scale, 10",
         "upgrade, 15",
+        "alone, 15",
+        "open, 15",
         "network, 10",
         "pinned, 10",
         "destroy, 50",
@@ -82,6 +84,8 @@ class KilledEverywhereTest {
 
     private static String before(String which) {
         return switch (which) {
+            case "alone" -> FEW + " :autolock=true";
+            case "open" -> SMALL + " :autolock=true";
             case "pinned" -> PINNED;
             case "drain", "activate", "rebalance" -> SURGING;
             case "certify" -> FEW;
@@ -106,6 +110,8 @@ class KilledEverywhereTest {
                     case "create" -> apply(SMALL, -at);
                     case "scale" -> apply(LARGE, -at);
                     case "upgrade" -> apply(NEWER, -at);
+                    case "alone" -> apply(FEW + " :autolock=true :version=29.0", -at);
+                    case "open" -> apply(NEWER, -at);
                     case "certify" -> apply(FEW + " :tls=0", -at);
                     case "rotate" -> apply(FEW + " :tls=1", -at);
                     case "network" -> apply(SMALL + " :mtu=1400", -at);

@@ -66,6 +66,14 @@ class NetworksTest {
         return left;
     }
 
+    @Test
+    void a_network_whose_record_is_lost_is_replaced_like_any_other() throws IOException {
+        applied("");
+        assertThat(here.type("state", "rm", "network.front").exit()).isZero();
+
+        assertThat(applied("mtu = 1400").out()).contains("Remove network front (the former one)");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -13,12 +13,14 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random topologies, operations, faults and kills, one seed a run. How many: {@code -Dskep.runs=N}, else what the build says (10,000, or 500
- * with {@code -Dquick}), or 1,000,000 with {@code ./dev soak}; where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
+ * with {@code -Dquick}), or 1,000,000 with {@code ./dev soak};
+ * a twentieth as many are {@link Crowded} besides. Where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
  * the file among the scenarios of the tests to keep it.
  */
 @Tag("soak")
@@ -37,22 +39,33 @@ class RandomRunsTest {
 
     @Test
     void every_promise_is_kept_in_every_run() throws Exception {
+        play(new Series("random", Scenario::random, RUNS));
+    }
+
+    @Test
+    void every_promise_is_kept_where_much_comes_together() throws Exception {
+        play(new Series("crowded", Crowded::scenario, Math.ceilDiv(RUNS, 20)));
+    }
+
+    private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
+
+    private void play(Series series) throws Exception {
         List<Callable<Void>> workers = new ArrayList<>();
         for (int worker = 0; worker < Runtime.getRuntime().availableProcessors(); worker++) {
             String name = "worker" + worker;
-            workers.add(() -> work(name));
+            workers.add(() -> work(series, name));
         }
         AllDone.of(workers);
-        assertThat(broken).as("of %d runs", RUNS).isEmpty();
-        assertThat(next.get()).isGreaterThanOrEqualTo(FIRST + RUNS);
+        assertThat(broken).as("of %d runs", series.runs()).isEmpty();
+        assertThat(next.get()).isGreaterThanOrEqualTo(FIRST + series.runs());
     }
 
-    private Void work(String name) throws InterruptedException, IOException {
+    private Void work(Series series, String name) throws InterruptedException, IOException {
         for (long seed = next.getAndIncrement();
-                seed < FIRST + RUNS && broken.size() < ENOUGH;
+                seed < FIRST + series.runs() && broken.size() < ENOUGH;
                 seed = next.getAndIncrement()) {
             try {
-                Scenario scenario = Scenario.random(seed);
+                Scenario scenario = series.scenarios().apply(seed);
                 Optional<Scenario.Violation> violation = scenario.play(name);
                 if (violation.isPresent()) {
                     broken.add(
@@ -60,20 +73,21 @@ class RandomRunsTest {
                 }
             } catch (RuntimeException | Error bug) {
                 broken.add("seed " + seed + ": " + bug + " at " + List.of(bug.getStackTrace()) + "\n"
-                        + Scenario.random(seed));
+                        + series.scenarios().apply(seed));
             }
-            tell(done.incrementAndGet());
+            tell(series, done.incrementAndGet());
         }
         return null;
     }
 
     /** A million runs are long: who waits for them sees how far they are. */
-    private void tell(long runs) {
-        if (runs % TOLD == 0 || runs == RUNS) {
+    private void tell(Series series, long runs) {
+        if (runs % TOLD == 0 || runs == series.runs()) {
             System.out.printf(
-                    "random runs: %,d of %,d from seed %d, %d s, %d violations%n",
+                    "%s runs: %,d of %,d from seed %d, %d s, %d violations%n",
+                    series.name(),
                     runs,
-                    RUNS,
+                    series.runs(),
                     FIRST,
                     Duration.ofNanos(System.nanoTime() - start).toSeconds(),
                     broken.size());

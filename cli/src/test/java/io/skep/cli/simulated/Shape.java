@@ -1,5 +1,6 @@
 package io.skep.cli.simulated;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -69,6 +70,13 @@ public record Shape(
         }
     }
 
+    /** The same with one setting more. */
+    Shape with(String name, String value) {
+        TreeMap<String, String> more = new TreeMap<>(settings);
+        more.put(name, value);
+        return new Shape(hosts, services, more);
+    }
+
     /** How many managers it has. */
     long managers() {
         return hosts.values().stream().filter("manager"::equals).count();
@@ -134,17 +142,23 @@ public record Shape(
                 }
             }
             text.append("}\n");
-            services.forEach((name, size) ->
-                    text.append("service \"%s\" {\n  image = \"img:1\"\n  networks = [network.front]\n  %s\n}\n"
-                            .formatted(
-                                    name,
-                                    size.equals("global")
-                                            ? "mode = \"global\""
-                                            : "replicas = " + size
-                                                    + (settings.containsKey("order")
-                                                            ? "\n  update { order = \"" + settings.get("order") + "\" }"
-                                                            : ""))));
+            if (settings.containsKey("page")) {
+                text.append("config \"page\" { value = \"%s\" }\n".formatted(settings.get("page")));
+            }
+            services.forEach((name, size) -> text.append(service(name, size)));
         }
         return text.toString();
+    }
+
+    private String service(String name, String size) {
+        List<String> lines = new ArrayList<>(List.of("image = \"img:1\"", "networks = [network.front]"));
+        lines.add(size.equals("global") ? "mode = \"global\"" : "replicas = " + size);
+        if (settings.containsKey("order") && !size.equals("global")) {
+            lines.add("update { order = \"%s\" }".formatted(settings.get("order")));
+        }
+        if (settings.containsKey("page")) {
+            lines.add("config { source = config.page }");
+        }
+        return "service \"%s\" {\n  %s\n}\n".formatted(name, String.join("\n  ", lines));
     }
 }

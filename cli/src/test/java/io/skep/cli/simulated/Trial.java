@@ -79,6 +79,7 @@ public final class Trial implements AutoCloseable {
     private final MemoryStore store = new MemoryStore(FORM);
     private final Path ownFolder;
     private final SimulatedWorld world;
+    private final KeyKeeper keeper;
     private final List<String> said = new ArrayList<>();
     private final List<String> misdeeds = new ArrayList<>();
     private Life life = Life.whole();
@@ -91,6 +92,7 @@ public final class Trial implements AutoCloseable {
     public Trial(String name) {
         this.ownFolder = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
         this.world = SimulatedWorld.inMemory(ownFolder, pace, new Watched());
+        this.keeper = new KeyKeeper(world);
         HostTag foreign = new HostTag(new Ownership(Shape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN), FOREIGN);
         try {
             world.machines().make(foreign, "debian-12", "", Duration.ZERO);
@@ -234,7 +236,8 @@ public final class Trial implements AutoCloseable {
             return new Planned(
                     planning.plan(),
                     planning.diagnostics().list().stream()
-                            .map(each -> each.summary() + ": " + each.detail())
+                            .map(each -> each.summary() + ": " + each.detail() + " "
+                                    + each.hint().orElse(""))
                             .toList());
         });
     }
@@ -274,6 +277,7 @@ public final class Trial implements AutoCloseable {
             Setting setting = setting();
             Planned planned = intending.of(setting, operation);
             plan = planned.plan();
+            keeper.reads(planned.refusal());
             if (plan.isPresent()) {
                 outcome = Optional.of(new ApplyStory(setting, new Stop()).tell(plan.get()));
             } else {
@@ -287,6 +291,8 @@ public final class Trial implements AutoCloseable {
             failure = Optional.of(new Life.Killed());
         }
         killed = life.over();
+        outcome.ifPresent(ended ->
+                keeper.reads(ended.failed().stream().map(Outcome.Failure::error).toList()));
         failure.ifPresent(ended -> said.add(String.valueOf(ended.getMessage())));
         running = false;
         faults = Fate.KIND;
@@ -356,6 +362,7 @@ public final class Trial implements AutoCloseable {
                 store,
                 world,
                 Logins.NONE,
+                keeper::variable,
                 (_, _) -> Optional.empty(),
                 this::hear,
                 pace,
@@ -414,14 +421,12 @@ public final class Trial implements AutoCloseable {
         /** An engine that restarts is away for a moment. */
         private void restart(String place, String act) {
             boolean restarts = act.contains("systemctl restart docker") || act.contains("systemctl stop docker");
-            boolean alone = world.has(place)
+            boolean oneOfMany = restarts
+                    && world.has(place)
                     && Optional.ofNullable(world.engine(place).swarm())
-                            .filter(swarm -> swarm.objects("nodes").stream()
-                                            .filter(node -> node.has("ManagerStatus"))
-                                            .count()
-                                    > 1)
+                            .filter(swarm -> KeyKeeper.managers(swarm) > 1)
                             .isPresent();
-            if (restarts && alone && !world.spares(place)) {
+            if (oneOfMany && !world.spares(place)) {
                 misdeeds.add(
                         "QuorumHeld: the engine of " + place + " was restarted, and without it there is no majority");
             }
@@ -433,7 +438,7 @@ public final class Trial implements AutoCloseable {
                 return;
             }
             for (FakeSwarm swarm : world.swarms()) {
-                if (!swarm.holds()) {
+                if (!swarm.holds() && !keeper.canOpen(swarm)) {
                     misdeeds.add("QuorumHeld: swarm " + swarm.id() + " has no majority of managers after " + act
                             + " on " + place);
                 }

@@ -51,31 +51,23 @@ class UnrecordedJoinsTest {
     }
 
     @Test
-    void an_upgrade_is_refused_where_the_third_manager_would_come_too_late_for_it() throws Exception {
+    void the_third_manager_comes_before_an_upgrade_and_the_settings_after_it() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5", nodes(2));
-        try (Trial trial = new Trial("unrecorded")) {
-            trial.perform(killed);
-            Operation both = Operation.apply(Shape.of(THREE + ":version=28.5 :task_history_limit=7"));
 
-            assertThat(trial.perform(both).refusal()).anyMatch(said -> said.contains("would lose its majority"));
-            assertThat(trial.perform(Operation.apply(Shape.of(THREE + ":version=28.5")))
-                            .complete())
-                    .isTrue();
-            assertThat(trial.perform(both).complete()).isTrue();
-        }
+        assertThat(said(killed, THREE + ":version=28.5 :task_history_limit=7"))
+                .containsSubsequence(
+                        "Join charlie as manager",
+                        "Drain bravo for its engine",
+                        "Check alpha with its restarted engine",
+                        "Change the swarm's settings");
     }
 
     @Test
-    void the_only_manager_so_far_is_not_restarted_into_its_lock() throws Exception {
+    void the_only_manager_so_far_is_restarted_into_its_lock_only_with_its_key() throws Exception {
         Operation killed = killedOnce(List.of(), THREE + ":version=27.5 :autolock=true", nodes(1));
-        try (Trial trial = new Trial("unrecorded")) {
-            trial.perform(killed);
 
-            Trial.Ending ending = trial.perform(Operation.apply(Shape.of(THREE + ":version=28.5 :autolock=true")));
-
-            assertThat(ending.plan()).isEmpty();
-            assertThat(ending.refusal()).anyMatch(said -> said.contains("The only manager's engine may restart"));
-        }
+        assertThat(said(killed, THREE + ":version=28.5 :autolock=true"))
+                .containsSubsequence("Check that alpha can be unlocked", "Drain alpha for its engine", "Unlock alpha");
     }
 
     private static Predicate<Trial> nodes(int count) {

@@ -15,6 +15,7 @@ import io.skep.plans.state.form.Sha256;
 import io.skep.plans.state.form.StoredForm;
 import io.skep.plans.text.Diagnostic;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,9 +51,8 @@ public final class ApplyStory {
         try (Lock _ = setting.store().lock("apply", setting.patience())) {
             State stored = stateFor(plan);
             stale.against(stored);
-            State state = noted(stored, plan);
-            Looked looked = new Looker(setting).look(state, plan.wanted(), plan.topology());
-            stale.against(state, looked.seen());
+            Looked looked = lookedAsPlanned(stored, plan, stale);
+            State state = noted(stored, plan.terms().notes());
             stale.against(new Resolution(setting.resolving(), looked.facts()::of));
             preflight.over(
                     plan, new Sight(setting, Ownership.of(state, plan.topology()), looked.facts(), looked.seen()));
@@ -85,9 +85,21 @@ public final class ApplyStory {
     /** The state as it is stored, and as it is once what the plan notes is written down. */
     private record Start(State stored, State noted) {}
 
-    private static State noted(State stored, Plan plan) {
+    /** Looks before anything is set aside, as the plan did: how a service is seen depends on which of its networks are former ones. */
+    private Looked lookedAsPlanned(State stored, Plan plan, StaleCheck stale) throws InterruptedException {
+        List<JournalEntry.Moved> aside = plan.setAside();
+        List<JournalEntry> others = new ArrayList<>(plan.terms().notes());
+        others.removeAll(new HashSet<>(aside));
+        State state = noted(stored, others);
+        Looked looked = new Looker(setting).look(state, plan.wanted(), plan.topology());
+        stale.against(state, looked.seen());
+        aside.forEach(move -> looked.move(move.from(), move.to()));
+        return looked;
+    }
+
+    private static State noted(State stored, List<JournalEntry> notes) {
         Ledger ledger = new Ledger(stored);
-        plan.terms().notes().forEach(note -> ledger.enter(stored.serial(), note));
+        notes.forEach(note -> ledger.enter(stored.serial(), note));
         return ledger.state();
     }
 

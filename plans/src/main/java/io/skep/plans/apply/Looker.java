@@ -36,7 +36,16 @@ public final class Looker {
      *
      * @param pinned what is wanted, as exactly as it could be found out; nothing of what stays as written
      */
-    public record Looked(SortedMap<Address, Seen> seen, Facts facts, SortedMap<Address, Pinned> pinned) {}
+    public record Looked(SortedMap<Address, Seen> seen, Facts facts, SortedMap<Address, Pinned> pinned) {
+
+        /** What was found under one address is known by another from now on. */
+        void move(Address from, Address to) {
+            facts.learn(to, facts.of(from));
+            facts.forget(from);
+            seen.put(to, seen.getOrDefault(from, new Seen.Absent()));
+            seen.put(from, new Seen.Absent());
+        }
+    }
 
     public Looker(Setting setting) {
         this.setting = setting;
@@ -94,7 +103,13 @@ public final class Looker {
             this.imports = imports;
             this.looks = looks;
             this.pins = pins;
-            this.sight = new Sight(setting, ownership, facts, seen);
+            this.sight = new Sight(
+                    setting,
+                    ownership,
+                    facts,
+                    seen,
+                    new Hints(),
+                    address -> pins && !wanted.isEmpty() && !wanted.containsKey(address));
         }
 
         Looked look() throws InterruptedException {

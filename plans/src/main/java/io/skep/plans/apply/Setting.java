@@ -6,6 +6,8 @@ import io.skep.plans.state.StateStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +17,7 @@ import java.util.function.Supplier;
  * @param ownFolder skep's own files for it
  * @param rules promises about order, in the order in which they are asked
  * @param logins what this machine keeps of them
+ * @param environment the variables that skep was started with, by name
  * @param lineages gives a new UUID for a state that begins
  * @param parallelism how many looks or steps may be under way at once
  * @param patience how long to wait for the lock
@@ -27,6 +30,7 @@ public record Setting(
         StateStore store,
         Hosts hosts,
         Logins logins,
+        Function<String, Optional<String>> environment,
         Resolving resolving,
         Listener listener,
         Pace pace,
@@ -47,6 +51,7 @@ public record Setting(
                 other,
                 hosts,
                 logins,
+                environment,
                 resolving,
                 listener,
                 pace,

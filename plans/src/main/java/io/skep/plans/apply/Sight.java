@@ -12,13 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /** The window of one run: what was seen so far, and what is known. Safe for any thread where its maps are. */
-record Sight(Setting setting, Ownership ownership, Facts facts, Map<Address, Seen> found, Hints hints)
+record Sight(
+        Setting setting,
+        Ownership ownership,
+        Facts facts,
+        Map<Address, Seen> found,
+        Hints hints,
+        Predicate<Address> absentFromTopology)
         implements Window {
 
     Sight(Setting setting, Ownership ownership, Facts facts, Map<Address, Seen> found) {
-        this(setting, ownership, facts, found, new Hints());
+        this(setting, ownership, facts, found, new Hints(), _ -> false);
     }
 
     @Override
@@ -39,6 +46,11 @@ record Sight(Setting setting, Ownership ownership, Facts facts, Map<Address, See
     @Override
     public Seen seen(Address address) {
         return found.getOrDefault(address, new Seen.Absent());
+    }
+
+    @Override
+    public boolean unwanted(Address address) {
+        return absentFromTopology.test(address);
     }
 
     @Override

@@ -102,6 +102,14 @@ record StepWorld(Sight sight, Redaction redaction, String planId, Step step, Sup
     }
 
     @Override
+    public Optional<String> secret(String variable) {
+        Optional<String> secret =
+                sight.setting().environment().apply(variable).map(String::strip).filter(text -> !text.isEmpty());
+        secret.map(Values::text).ifPresent(redaction::learn);
+        return secret;
+    }
+
+    @Override
     public Looking look(Address host) throws RemoteException, InterruptedException {
         return sight.setting().hosts().look(host, resolution().clear(new Route(sight::outputs).to(host)));
     }

@@ -31,6 +31,11 @@ public interface Window {
     /** What was seen of a resource earlier in this run; {@link Seen.Absent} where it was not looked at. */
     Seen seen(Address address);
 
+    /** Whether the topology is known not to ask for a resource; only the looks of a plan know. */
+    default boolean unwanted(Address address) {
+        return false;
+    }
+
     /** The newest outputs of each resource of a kind that is recorded, begun or seen. */
     SortedMap<Address, Entries> outputs(String kind);
 

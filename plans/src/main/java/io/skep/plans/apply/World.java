@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The world one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
 public interface World extends Window {
@@ -17,6 +18,11 @@ public interface World extends Window {
 
     /** The same entries with every later value replaced by what it is now; secrets stay secrets. */
     Entries known(Entries entries);
+
+    /** A secret that was given in a variable of the environment, without the blanks around it; empty where none was. It is shown nowhere after this. */
+    default Optional<String> secret(String variable) {
+        return Optional.empty();
+    }
 
     /** An id of the running step that is the same when it is run again after a crash; for detached commands. */
     String stepId();

@@ -179,6 +179,9 @@ final class Changes {
             }
             return new Change.Replace(address, values, spec, differences, first, cause.get());
         }
+        if (situation.types().of(address).unfinished(values)) {
+            return new Change.Create(address, spec, true);
+        }
         Progress otherwise = situation.imported(address).isPresent() ? Progress.SETTLED : Progress.MAKING;
         return switch (situation.recorded(address).map(Recorded::progress).orElse(otherwise)) {
             case MAKING, REMOVING -> new Change.Create(address, spec, true);
@@ -308,10 +311,10 @@ final class Changes {
 
     private Change formerOne(Address address, Recorded recorded) {
         return switch (situation.seen(address)) {
-            case Seen.Present(Entries values, var _) -> new Change.Delete(address, values, "another was made for it");
+            case Seen.Present(Entries values, var _) -> Change.Delete.ofFormer(address, values);
             case Seen.Absent(String left) -> gone(address, recorded, left);
             case Seen.Foreign(String why) -> new Change.Forget(address, "its name belongs to something else: " + why);
-            case Seen.Unreachable _ -> new Change.Delete(address, recorded.spec(), "another was made for it");
+            case Seen.Unreachable _ -> Change.Delete.ofFormer(address, recorded.spec());
         };
     }
 

@@ -43,10 +43,21 @@ record Notes(Situation situation, SortedSet<Address> selected) {
         List<JournalEntry> notes = new ArrayList<>();
         changes.forEach((address, change) -> {
             if (selected.contains(address) && change instanceof Change.Replace replace && replace.createFirst()) {
+                found(address, replace).ifPresent(notes::add);
                 notes.add(new JournalEntry.Moved(address, situation.former(address)));
             }
         });
         return notes;
+    }
+
+    /** One that is ours by its marks alone has no record that could be moved. */
+    private Optional<JournalEntry> found(Address address, Change.Replace replace) {
+        return situation
+                .wanted(address)
+                .filter(_ -> situation.recorded(address).isEmpty()
+                        && situation.imported(address).isEmpty())
+                .map(resource -> new JournalEntry.Settled(
+                        Recorded.settled(address, replace.before(), situation.outputs(address), resource.needs())));
     }
 
     /** What is taken up as it is. */

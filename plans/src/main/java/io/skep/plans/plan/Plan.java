@@ -3,9 +3,13 @@ package io.skep.plans.plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Resource;
+import io.skep.plans.state.JournalEntry;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -83,5 +87,22 @@ public record Plan(
     public boolean empty() {
         return changes.stream().allMatch(Change.NoOp.class::isInstance)
                 && terms.notes().isEmpty();
+    }
+
+    /** The notes by which old ones make room for those that are made before they go: of each such address, its last move. */
+    public List<JournalEntry.Moved> setAside() {
+        Set<Address> replaced = new HashSet<>();
+        for (Change change : changes) {
+            if (change instanceof Change.Replace replace && replace.createFirst()) {
+                replaced.add(replace.address());
+            }
+        }
+        List<JournalEntry.Moved> aside = new ArrayList<>();
+        for (JournalEntry note : terms.notes().reversed()) {
+            if (note instanceof JournalEntry.Moved move && replaced.remove(move.from())) {
+                aside.add(move);
+            }
+        }
+        return aside;
     }
 }

@@ -126,7 +126,7 @@ public final class Planner {
                 Drift.of(situation, selected),
                 List.copyOf(only(changes.all(), selected).values()),
                 steps,
-                fingerprints(situation, selected, setAside),
+                fingerprints(situation, selected),
                 outputs(topology, options, changes),
                 topology.sources(),
                 topology.variables(),
@@ -247,19 +247,6 @@ public final class Planner {
     private SortedMap<Address, String> fingerprints(Situation situation, SortedSet<Address> selected) {
         TreeMap<Address, String> prints = new TreeMap<>();
         selected.forEach(address -> prints.put(address, SeenFingerprint.of(situation.seen(address), digests)));
-        return prints;
-    }
-
-    /** What is set aside is looked at under its new address. */
-    private SortedMap<Address, String> fingerprints(
-            Situation situation, SortedSet<Address> selected, List<JournalEntry> setAside) {
-        SortedMap<Address, String> prints = fingerprints(situation, selected);
-        for (JournalEntry note : setAside) {
-            if (note instanceof JournalEntry.Moved(Address from, Address to)) {
-                prints.remove(from);
-                prints.put(to, SeenFingerprint.of(situation.seenAsRecorded(from), digests));
-            }
-        }
         return prints;
     }
 

@@ -55,11 +55,6 @@ record Situation(
         return address.former(number);
     }
 
-    /** What was seen, covered as when only the record is known. */
-    Seen seenAsRecorded(Address address) {
-        return covered(seen.getOrDefault(address, new Seen.Absent()), address, Entries.NONE);
-    }
-
     /** What was seen, with secrets covered. */
     Seen seen(Address address) {
         Seen found = seen.getOrDefault(address, new Seen.Absent());

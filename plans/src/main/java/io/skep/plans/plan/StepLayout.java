@@ -131,7 +131,7 @@ final class StepLayout {
     /** The steps that remove an old one while the new one has its address. */
     private List<Step> ofFormer(Address former, Entries before) {
         Address current = former.current();
-        List<Step> steps = type(current).steps(new Change.Delete(current, before, "another was made for it"), planned);
+        List<Step> steps = type(current).steps(Change.Delete.ofFormer(current, before), planned);
         return steps.isEmpty()
                 ? List.of(new TakeNote(former, true))
                 : steps.stream().<Step>map(step -> new OfFormer(former, step)).toList();
@@ -172,7 +172,7 @@ final class StepLayout {
         TreeSet<Address> needs =
                 situation.wanted(address).map(Resource::needs).map(TreeSet::new).orElseGet(TreeSet::new);
         needs.stream()
-                .filter(need -> !outlives(address, need))
+                .filter(need -> !outlives(address, need) && type(address).waitsFor(planned.change(need)))
                 .forEach(need -> link(make, making.getOrDefault(need, List.of())));
         for (Address need : situation.recorded(address).map(Recorded::needs).orElseGet(TreeSet::new)) {
             List<Node> removed = removing.getOrDefault(need, List.of());

@@ -81,6 +81,18 @@ public sealed interface Change {
 
     /** It is removed. {@code reason} says why, for people. */
     record Delete(Address address, Entries before, String reason) implements Change {
+        private static final String SUPERSEDED = "another was made for it";
+
+        /** Of one that was set aside for its successor. */
+        public static Delete ofFormer(Address address, Entries before) {
+            return new Delete(address, before, SUPERSEDED);
+        }
+
+        /** Whether it is of one that was set aside for its successor, which need not have come. */
+        public boolean isOfFormer() {
+            return reason.equals(SUPERSEDED);
+        }
+
         @Override
         public String sign() {
             return "-";

@@ -117,6 +117,16 @@ public interface ResourceType {
         return false;
     }
 
+    /** Whether one that was seen with these values is taken as one whose making was broken off, whatever its record says. Pure. */
+    default boolean unfinished(Entries seen) {
+        return false;
+    }
+
+    /** Whether it is made or changed only after this change of something it needs; where not, an order rule has the say. Pure. */
+    default boolean waitsFor(Change need) {
+        return true;
+    }
+
     /** The classes of its steps by the name under which a saved plan stores them; names are unique over all kinds. */
     Map<String, Class<? extends Step>> acts();
 }

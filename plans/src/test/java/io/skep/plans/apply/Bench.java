@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -62,6 +63,7 @@ public final class Bench {
                 around.apply(store()),
                 fleet,
                 Logins.NONE,
+                _ -> Optional.empty(),
                 resolving(),
                 event -> {
                     events.add(event);

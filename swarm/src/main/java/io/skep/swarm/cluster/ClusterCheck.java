@@ -106,7 +106,7 @@ record ClusterCheck(Entries body, BiConsumer<String, String> wrong) {
             wrong("rotate.ca", "rotate.ca is for a swarm that makes its own root certificate; change ca instead.");
         }
         if (!(rotate.get(Rotation.UNLOCK_KEY) instanceof Value.Nothing)
-                && !Values.boolOf(body, "autolock").orElse(false)) {
+                && !Values.boolOf(body, Autolock.SETTING).orElse(false)) {
             wrong("rotate.unlock_key", "rotate.unlock_key needs autolock = true; without it there is no key.");
         }
     }

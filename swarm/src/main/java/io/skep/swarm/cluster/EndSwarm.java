@@ -10,7 +10,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
 import java.util.Map;
@@ -46,14 +45,14 @@ public record EndSwarm(Address address) implements Step {
         if (host.isEmpty() || world.seen(host.get()) instanceof Seen.Absent) {
             return;
         }
-        Membership membership;
-        try {
-            membership = Membership.of(Engines.look(world, host.get()));
-        } catch (RemoteException silent) {
-            world.say(Names.shown(host.get()) + " does not answer and cannot be asked to leave: " + Words.of(silent));
-            return;
+        Optional<Membership> membership = Farewell.membership(world, host.get());
+        if (membership.isPresent() && ours(world, membership.get())) {
+            leave(Engines.act(world, host.get()), host.get());
         }
-        boolean ours = membership.manager()
+    }
+
+    private boolean ours(World world, Membership membership) {
+        return membership.manager()
                 && Cluster.id(world).filter(membership.clusterId()::equals).isPresent()
                 && OwnLabels.foreign(
                                 membership.cluster().path("Spec").path("Labels"),
@@ -62,9 +61,6 @@ public record EndSwarm(Address address) implements Step {
                                 Cluster.ID,
                                 membership.clusterId())
                         .isEmpty();
-        if (ours) {
-            leave(Engines.act(world, host.get()), host.get());
-        }
     }
 
     private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {

@@ -43,6 +43,8 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
             PoolRoutes.check(world, host, wanted);
             engine.post(Route.to("/swarm/init"), ClusterDocument.init(wanted, addresses, world.ownership()));
             world.say("The swarm advertises " + addresses.advertise());
+        } else if (before.locked() && Cluster.id(world).isPresent()) {
+            throw new RemoteException(Autolock.advice(host), false);
         } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
             throw taken("is in a swarm already (" + before.state() + ") " + before.trouble());
         }

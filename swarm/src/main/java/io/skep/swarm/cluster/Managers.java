@@ -225,8 +225,7 @@ public final class Managers {
 
     private static Optional<String> unfit(Window window, Address host, Membership membership) {
         if (membership.locked()) {
-            return Optional.of(Names.shown(host) + " is locked: put the key that docker swarm unlock-key told into"
-                    + " SKEP_UNLOCK_KEY and type skep swarm unlock");
+            return Optional.of(Autolock.advice(host));
         } else if (!membership.manager()) {
             String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
             return Optional.of(Names.shown(host) + " is no manager now (" + membership.state() + ")" + trouble);

@@ -71,7 +71,7 @@ record Setting(Attribute attribute, String part, String field, Value usual) {
                     10),
             new Setting(
                     optional(
-                            "autolock",
+                            Autolock.SETTING,
                             new Type.Bool(),
                             "Whether a manager that starts again needs the unlock key, which apply brings it."),
                     "EncryptionConfig",

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,6 +28,9 @@ import tools.jackson.databind.JsonNode;
  * wanted manager; a swarm ends when its last manager leaves, and its removal only sees to one that was left behind.
  */
 public final class SwarmType implements ResourceType {
+
+    /** Seen of a swarm after which a run was broken off before its first node, where that is not wanted any more. */
+    private static final String ABANDONED = "abandoned";
 
     private final Map<String, Class<? extends Step>> operations;
 
@@ -67,10 +71,29 @@ public final class SwarmType implements ResourceType {
             return lookAround(window, target);
         }
         return switch (Managers.find(window)) {
-            case Managers.Found.Reached reached -> seen(window, target, reached.host(), reached.membership());
+            case Managers.Found.Reached reached -> {
+                Seen seen = seen(window, target, reached.host(), reached.membership());
+                yield abandoned(window, target, reached.host())
+                                && seen instanceof Seen.Present(Entries values, Entries outputs)
+                        ? new Seen.Present(values.with(ABANDONED, Values.bool(true)), outputs)
+                        : seen;
+            }
             case Managers.Found.Gone() -> new Seen.Absent();
             case Managers.Found.Silent(String why, var _) -> new Seen.Unreachable(why);
         };
+    }
+
+    private static boolean abandoned(Window window, Target target, Address manager) {
+        return window.unwanted(manager.as("node"))
+                && !target.outputs().entries().containsKey(OwnLabels.TAKEN_UP)
+                && Stream.of("node", "network", "secret", "config")
+                        .allMatch(kind -> window.outputs(kind).isEmpty());
+    }
+
+    /** Nothing would hand an abandoned swarm on: like one that is not recorded it ends, unless others are in it, and another is begun. */
+    @Override
+    public boolean unfinished(Entries seen) {
+        return Values.boolOf(seen, ABANDONED).orElse(false);
     }
 
     /** Nothing is recorded: a swarm that a broken-off run began is found by its labels on the hosts that are known. */

@@ -139,7 +139,7 @@ public final class FakeMember {
     }
 
     /** Whether its key opens it. */
-    boolean unlock(String given) {
+    public boolean unlock(String given) {
         if (!given.equals(key)) {
             return false;
         }

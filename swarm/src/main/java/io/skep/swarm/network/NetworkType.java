@@ -147,6 +147,10 @@ public final class NetworkType implements ResourceType {
         if (stays) {
             return List.of(new LeaveFormerNetwork(address), new RemoveFormerNetwork(address));
         }
+        if (delete.isOfFormer() && !(planned.change(address) instanceof Change.Replace)) {
+            // It was set aside for another that is not wanted any more: services have nowhere to move.
+            return List.of(new RemoveFormerNetwork(address));
+        }
         boolean mesh = Values.boolOf(delete.before(), "ingress").orElse(false);
         boolean meshAgain = planned.change(address) instanceof Change.Replace replace
                 && Values.boolOf(replace.after(), "ingress").orElse(false);

@@ -7,8 +7,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Names;
+import java.util.Optional;
 
-/** Removes what an address had before; the network it has now, which was made for it, stays. */
+/** Removes what an address had before; the network it has now, if one was made for it, stays. */
 public record RemoveFormerNetwork(Address address) implements Step {
 
     @Override
@@ -23,8 +24,10 @@ public record RemoveFormerNetwork(Address address) implements Step {
 
     @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
-        String kept = present(world, address);
-        return Removal.ofLeft(world, address, id -> !id.equals(kept));
+        Optional<String> kept = Values.textOf(world.outputs(address), NetworkType.ID);
+        return kept.isPresent()
+                ? Removal.ofLeft(world, address, id -> !id.equals(kept.get()))
+                : Removal.of(world, address, Networks.formers(world, address)::contains);
     }
 
     /** The id of the network that an address has now. */

@@ -4,13 +4,12 @@ import io.skep.plans.apply.Step;
 import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Engines;
+import io.skep.swarm.cluster.Farewell;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Membership;
 import io.skep.swarm.cluster.Patience;
-import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
 import io.skep.swarm.service.ServiceType;
@@ -29,7 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record LeaveSwarm(Address address, String swarm) implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration RETURN = Duration.ofSeconds(90);
 
     @Override
     public Address target() {
@@ -43,7 +41,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
 
     @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
-        Optional<Membership> before = membership(world);
+        Optional<Membership> before = Farewell.membership(world, target());
         if (before.isEmpty() || before.get().inactive()) {
             return Entries.NONE;
         }
@@ -84,21 +82,6 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         return Managers.act(world, manager -> manager.find(Memberships.route(id)))
                 .filter(entry -> !entry.has("ManagerStatus") && !Memberships.manager(entry))
                 .isPresent();
-    }
-
-    /** Waits for a host that only starts again: once its entry is removed nothing would make it leave. */
-    private Optional<Membership> membership(World world) throws InterruptedException {
-        Duration limit = world.seen(address.as("host")) instanceof Seen.Present ? RETURN : Duration.ZERO;
-        try {
-            return Optional.of(Patience.until(
-                    world,
-                    limit,
-                    address.label() + ": it did not answer",
-                    () -> Optional.of(Membership.of(Engines.look(world, address)))));
-        } catch (RemoteException silent) {
-            world.say(address.label() + " does not answer and cannot be asked to leave: " + Words.of(silent));
-            return Optional.empty();
-        }
     }
 
     private void last(World world, EngineApi engine, String id) throws RemoteException, InterruptedException {

@@ -80,7 +80,7 @@ final class Memberships {
                 .entries();
     }
 
-    /** Whether a spec asks for a manager of an autolocked swarm. */
+    /** Whether a spec asks for a manager of a swarm whose autolock the topology sees to. */
     static boolean mayBeLocked(Entries spec) {
         return spec.entries().containsKey(LOCKED);
     }

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Planned;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,24 +23,15 @@ record NodeJoin(Address address, Entries after, Planned planned) {
 
     /** Of a node that is not recorded, which may have been begun. */
     List<Step> steps() {
-        List<Step> steps = new ArrayList<>(returnsBeforeSwarm() ? List.of() : completed());
+        List<Step> steps = completed();
         steps.addAll(afterFirst());
         steps.addAll(afterLast());
         return steps;
     }
 
-    /** What of that comes before the swarm's own settings are changed, for the reason that {@link NodeUpdate} tells. */
-    List<Step> beforeSwarm() {
-        return returnsBeforeSwarm() ? completed() : List.of();
-    }
-
-    private boolean returnsBeforeSwarm() {
-        return planned.change(Cluster.ADDRESS) instanceof Change.Update && isChecked();
-    }
-
     private List<Step> completed() {
         List<Step> steps = new ArrayList<>();
-        if (Memberships.mayBeLocked(after) && found().isPresent()) {
+        if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
         }
         if (!begunAsManager() && planned.begun(address)) {
@@ -69,6 +61,14 @@ record NodeJoin(Address address, Entries after, Planned planned) {
             steps.add(1, new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
         return steps;
+    }
+
+    /** Where the swarm is not recorded either, its managers were unlocked for that. */
+    private boolean mayBeLocked() {
+        return Autolock.mayBeOn(planned)
+                && found().isPresent()
+                && NodeType.manager(after)
+                && !(planned.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
     /** Whether it is a node already, and is drained for its engine by this run or was by an earlier one. */

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Seen;
 import io.skep.plans.resource.Target;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Leftover;
 import io.skep.swarm.cluster.Managers;
@@ -14,7 +15,6 @@ import io.skep.swarm.cluster.Membership;
 import io.skep.swarm.cluster.MovedAddress;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.Words;
-import io.skep.swarm.engineapi.EngineLook;
 import io.skep.swarm.engineapi.Json;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -39,10 +39,9 @@ final class NodeLook {
         Optional<String> recorded = Memberships.id(target.outputs());
         return switch (Managers.find(window)) {
             case Managers.Found.Reached reached -> {
-                EngineLook manager = reached.engine();
                 try {
                     yield recorded.isPresent()
-                            ? known(manager, window, target, recorded.get(), own)
+                            ? known(reached, window, target, recorded.get(), own)
                             : unknown(window, reached, target, own);
                 } catch (RemoteException error) {
                     yield new Seen.Unreachable(Words.of(error));
@@ -54,23 +53,25 @@ final class NodeLook {
         };
     }
 
-    private static Seen known(EngineLook manager, Window window, Target target, String id, Own own)
+    private static Seen known(Managers.Found.Reached manager, Window window, Target target, String id, Own own)
             throws RemoteException, InterruptedException {
-        Optional<ObjectNode> entry = manager.find(Memberships.route(id));
+        Optional<ObjectNode> entry = manager.engine().find(Memberships.route(id));
         if (entry.isEmpty()) {
             return removed(target, id, own);
         }
         // Managers may still count it as ready for some seconds after its engine started again.
         boolean locked = own instanceof Own.Says(Membership membership) && membership.locked();
+        // Where autolock was turned off while it was away, the swarm has no key for it any more.
+        boolean opens = locked && Autolock.isOn(manager.membership());
         boolean unasked = target.wanted()
                 .filter(wanted -> !Memberships.mayBeLocked(wanted))
                 .isPresent();
-        if (locked && unasked && !Memberships.mayBeLocked(target.spec())) {
+        if (opens && unasked && !Memberships.mayBeLocked(target.spec())) {
             return new Seen.Unreachable(Names.shown(target.address())
                     + " is locked, as autolock was turned on by hand; write autolock = true in the block swarm, and apply"
                     + " unlocks it");
         }
-        boolean joined = locked || (agrees(own, id, entry.get()) && !moved(window, target, own));
+        boolean joined = locked ? opens : agrees(own, id, entry.get()) && !moved(window, target, own);
         return new Seen.Present(
                 told(Memberships.seen(entry.get(), joined, locked, target), entry.get(), own),
                 Drained.kept(

@@ -97,7 +97,7 @@ public final class NodeType implements ResourceType {
         return new Resource(host.as("node"), spec, needs, place);
     }
 
-    /** The same node in an autolocked swarm, where a manager is not to stay locked. */
+    /** The same node in a swarm whose autolock the topology sees to, where a manager is not to stay locked. */
     public static Resource unlocked(Resource node) {
         return manager(node.spec())
                 ? new Resource(
@@ -139,7 +139,7 @@ public final class NodeType implements ResourceType {
                         : seen);
     }
 
-    /** A node follows each {@link Outage} of its engine; any other change of it may lock a manager of an autolocked swarm. */
+    /** A node follows each {@link Outage} of its engine; any other change of it may lock a manager while autolock is on. */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
         boolean changed = need.address().kind().equals(Outage.ENGINE)
@@ -154,6 +154,12 @@ public final class NodeType implements ResourceType {
                 Values.text(address),
                 Values.text(address + ", " + outage.orElse("changed")),
                 false));
+    }
+
+    /** A swarm that is there takes nodes whatever its settings: these wait for the engines of the managers, which may wait for a node. */
+    @Override
+    public boolean waitsFor(Change need) {
+        return !(need instanceof Change.Update && need.address().equals(Cluster.ADDRESS));
     }
 
     @Override
@@ -205,6 +211,7 @@ public final class NodeType implements ResourceType {
     @Override
     public Map<String, Class<? extends Step>> acts() {
         return Map.ofEntries(
+                Map.entry("CheckUnlockKey", CheckUnlockKey.class),
                 Map.entry("UnlockNode", UnlockNode.class),
                 Map.entry("RotateJoinTokens", RotateJoinTokens.class),
                 Map.entry("JoinNode", JoinNode.class),

@@ -7,6 +7,7 @@ import io.skep.plans.resource.Planned;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.Upgrades;
 import io.skep.swarm.document.OwnLabels;
@@ -33,10 +34,8 @@ record NodeUpdate(Change.Update change, Planned planned) {
         Address address = change.address();
         boolean unrecorded = planned.change(address) instanceof Change.Create;
         if (need.address().equals(Cluster.ADDRESS)) {
-            if (unrecorded) {
-                return new NodeJoin(address, change.after(), planned).beforeSwarm();
-            }
-            return returnsBeforeSwarm() ? changed() : List.of();
+            // A swarm that was begun and not recorded is finished through its managers.
+            return need instanceof Change.Create && locksAtStart() ? List.of(new UnlockNode(address)) : List.of();
         }
         List<Step> steps = new ArrayList<>();
         if (need.address().kind().equals(Outage.ENGINE)) {
@@ -52,14 +51,24 @@ record NodeUpdate(Change.Update change, Planned planned) {
         }
         if (begins(need)) {
             steps.add(new NoteServices(address));
+            steps.addAll(keyChecked());
             steps.add(new MakeWay(address, Upgrades.of(planned).surge()));
+        } else if (reloads(need)) {
+            // An engine that does not take new settings while it runs is restarted after all.
+            steps.addAll(keyChecked());
         }
         return steps;
     }
 
-    /** The acts of the change itself. */
-    List<Step> steps() {
-        return returnsBeforeSwarm() ? List.of() : changed();
+    /** Whether an engine that runs is changed without an outage, in a swarm that is autolocked or was asked to be. */
+    private boolean reloads(Change need) {
+        return Outage.runs(need)
+                && !Outage.comes(planned, change.address())
+                && (Autolock.isOn(planned) || Memberships.mayBeLocked(change.after()));
+    }
+
+    private List<Step> keyChecked() {
+        return locksAtStart() ? List.of(new CheckUnlockKey(change.address())) : List.of();
     }
 
     /** Whether an outage begins with the change of this need: where host and engine are changed, the host comes first. */
@@ -70,20 +79,12 @@ record NodeUpdate(Change.Update change, Planned planned) {
                                 .isEmpty());
     }
 
-    /**
-     * Whether it is changed before the swarm's own settings are. These wait for the engines of all managers, and nodes for them: drained, each
-     * manager would stay so until the last one's engine is done.
-     */
-    private boolean returnsBeforeSwarm() {
-        return planned.change(Cluster.ADDRESS) instanceof Change.Update && isChecked();
-    }
-
-    private List<Step> changed() {
+    /** The acts of the change itself. */
+    List<Step> steps() {
         Address address = change.address();
         Entries after = change.after();
         List<Step> steps = new ArrayList<>();
-        boolean mayBeLocked = Memberships.mayBeLocked(after) && (differs(Outage.ENGINE) || differs(Outage.HOST));
-        if (mayBeLocked || differs(Memberships.LOCKED)) {
+        if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
         }
         String role = Values.textOf(after, "role").orElse("");
@@ -112,6 +113,18 @@ record NodeUpdate(Change.Update change, Planned planned) {
                 || (planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
                         ? Noted.in(outputs).isPresent()
                         : planned.begun(address));
+    }
+
+    /** Whether it is locked, or may be once its engine or host has been changed. */
+    private boolean mayBeLocked() {
+        return differs(Memberships.LOCKED) || (locksAtStart() && (differs(Outage.ENGINE) || differs(Outage.HOST)));
+    }
+
+    /** Whether it is a manager of an autolocked swarm while its engine is changed. */
+    private boolean locksAtStart() {
+        return Autolock.mayBeOn(planned)
+                && NodeType.manager(change.before())
+                && !(demotes() && demotedBefore(change.address(), planned));
     }
 
     private boolean demotes() {

@@ -46,6 +46,13 @@ public final class Outage {
                 || of(planned.change(node.as(HOST))).isPresent();
     }
 
+    /** Whether a change is an update of an engine that runs. */
+    public static boolean runs(Change need) {
+        return need.address().kind().equals(ENGINE)
+                && need instanceof Change.Update engine
+                && !Values.boolOf(engine.before(), "running").equals(Optional.of(false));
+    }
+
     /** What a change of something that a node needs means for it, as the end of a sentence; empty where its engine goes on. */
     static Optional<String> of(Change need) {
         if (!(need instanceof Change.Update update)) {
@@ -63,10 +70,9 @@ public final class Outage {
         if (paths.stream().anyMatch(PROGRAMS::contains)) {
             return Optional.of("of another version: drained before, checked after");
         }
-        boolean runs = !Values.boolOf(engine.before(), "running").equals(Optional.of(false));
         boolean restarts = paths.stream()
                 .anyMatch(path -> WHILE_IT_RUNS.stream().noneMatch(setting -> Ignored.under(path, setting)));
-        return runs && restarts ? Optional.of(RESTARTS) : Optional.empty();
+        return runs(engine) && restarts ? Optional.of(RESTARTS) : Optional.empty();
     }
 
     private static boolean restartsHost(Change.Update host) {

@@ -83,7 +83,7 @@ record Quorum(int left, int reachable, boolean manager) {
     }
 
     /** After a change of leader every node is unknown for some seconds: that is waited for, not judged. */
-    private static Quorum read(World world, String id) throws RemoteException, InterruptedException {
+    static Quorum read(World world, String id) throws RemoteException, InterruptedException {
         return Patience.until(world, LIMIT, "the managers do not know the state of the nodes", () -> {
             List<ObjectNode> entries = Managers.once(world, manager -> manager.list(Route.to("/nodes")));
             boolean unknown = entries.stream()

@@ -5,6 +5,7 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Membership;
@@ -17,8 +18,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Brings a manager whose engine started again in an autolocked swarm the key, and waits until the others reach it. The key
- * goes from another manager's answer into the body of one request. Nothing is done where it is not locked.
+ * Brings a manager whose engine started again in an autolocked swarm the key, and waits until the others reach it. The copy
+ * that somebody kept is tried first, then the key that another manager tells. Nothing is done where it is not locked.
  */
 public record UnlockNode(Address address) implements Step {
 
@@ -58,21 +59,31 @@ public record UnlockNode(Address address) implements Step {
     }
 
     private void unlock(World world, EngineApi engine) throws RemoteException, InterruptedException {
-        String key = Managers.act(world, manager -> manager.object(Route.to("/swarm/unlockkey")))
-                .path("UnlockKey")
-                .asString("");
-        try {
-            engine.post(Route.to("/swarm/unlock"), Json.object().put("UnlockKey", key));
-        } catch (EngineError refused) {
-            if (refused.retryable() || Membership.of(engine).active()) {
-                return;
-            }
+        Optional<String> kept = Autolock.kept(world);
+        if (kept.isPresent() && refusal(engine, kept.get()).isEmpty()) {
+            return;
+        }
+        Optional<EngineError> refused = refusal(engine, Autolock.key(world));
+        if (refused.isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the swarm's unlock key does not open it (" + refused.words()
-                            + "); the key was made anew while it was away. To have it leave and join again type"
+                    address.label() + ": the swarm's unlock key does not open it ("
+                            + refused.get().words()
+                            + "); the key was made anew while it was away. Put the former one into "
+                            + Autolock.VARIABLE + " and run skep apply; or, to have it leave and join again, type"
                             + " skep apply -replace='" + address + "'",
                     false,
-                    refused);
+                    refused.get());
+        }
+    }
+
+    /** Tries a key; empty where that may have opened it. */
+    private static Optional<EngineError> refusal(EngineApi engine, String key)
+            throws RemoteException, InterruptedException {
+        try {
+            engine.post(Route.to("/swarm/unlock"), Json.object().put("UnlockKey", key));
+            return Optional.empty();
+        } catch (EngineError refused) {
+            return refused.retryable() || Membership.of(engine).active() ? Optional.empty() : Optional.of(refused);
         }
     }
 }

@@ -2,12 +2,17 @@ package io.skep.swarm.rules;
 
 import io.skep.plans.plan.OrderRule;
 import io.skep.plans.plan.StepGraph;
+import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
 import io.skep.swarm.cluster.InitSwarm;
+import io.skep.swarm.node.UnlockNode;
 import java.util.List;
 
-/** The swarm begins once its first manager has its engine: the swarm's own block names no host to need. */
+/**
+ * The swarm begins once its first manager has its engine: the swarm's own block names no host to need. Where it is there and not recorded, its
+ * managers are unlocked in between.
+ */
 public final class EngineBeforeSwarm implements OrderRule {
 
     @Override
@@ -19,11 +24,18 @@ public final class EngineBeforeSwarm implements OrderRule {
     public List<Diagnostic> order(StepGraph graph, Planned planned) {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {
-                for (String kind : List.of("host", "engine")) {
-                    graph.steps(init.host().as(kind)).forEach(earlier -> Orders.order(graph, earlier, node));
-                }
+                afterEngine(graph, init.host(), node);
+                graph.steps().stream()
+                        .filter(step -> step.step() instanceof UnlockNode)
+                        .forEach(unlock -> afterEngine(graph, unlock.step().address(), unlock));
             }
         }
         return List.of();
+    }
+
+    private static void afterEngine(StepGraph graph, Address host, StepGraph.Node later) {
+        for (String kind : List.of("host", "engine")) {
+            graph.steps(host.as(kind)).forEach(earlier -> Orders.order(graph, earlier, later));
+        }
     }
 }

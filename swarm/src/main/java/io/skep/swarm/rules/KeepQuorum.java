@@ -50,8 +50,11 @@ public final class KeepQuorum implements OrderRule {
         Orders.chain(graph, removals);
         Orders.chain(graph, additions);
         Orders.order(graph, additions, removals);
-        // A manager that is unlocked counts for the majority again.
-        Orders.order(graph, Orders.stretches(graph, "node", UnlockNode.class::isInstance), removals);
+        // A manager that is locked now counts for the majority again once it is unlocked.
+        Orders.order(
+                graph,
+                Orders.stretches(graph, "node", step -> step instanceof UnlockNode && !there.contains(step.address())),
+                removals);
         return judged(planned);
     }
 

@@ -7,10 +7,11 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Severity;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.node.CheckUnlockKey;
 import io.skep.swarm.node.CheckUpgraded;
 import io.skep.swarm.node.DemoteNode;
 import io.skep.swarm.node.NoteServices;
@@ -56,7 +57,9 @@ public final class OneManagerEngineAtATime implements OrderRule {
         // One that goes and comes again is counted as one that comes.
         Set<Address> again = Orders.coming(graph);
         List<Stretch> removals = Orders.removals(graph, node -> going.contains(node) && !again.contains(node));
+        // Nobody comes to a swarm that is not recorded before its managers have their engines.
         boolean wait = !coming.isEmpty()
+                && !(planned.change(Cluster.ADDRESS) instanceof Change.Create)
                 && !engines.stream()
                         .allMatch(engine -> during(graph, now, removals, engine).spares(node(engine)));
         // Who comes has its engine changed before; nobody is missed while that restarts.
@@ -81,23 +84,22 @@ public final class OneManagerEngineAtATime implements OrderRule {
         List<Diagnostic> said = new ArrayList<>(unwatched(graph, planned, engines));
         later.forEach(engine -> judged(planned, during(graph, then, removals, engine), node(engine))
                 .ifPresent(said::add));
-        if (wait && !(planned.change(Cluster.ADDRESS) instanceof Change.NoOp)) {
-            tooLate(graph, planned, now, later, removals).ifPresent(said::add);
+        if (planned.change(Cluster.ADDRESS) instanceof Change.Create) {
+            unrecorded(now, engines).ifPresent(said::add);
         }
         return said;
     }
 
-    /** Nodes come after the swarm is made or changed, and that after the engines of its managers: none is there in time. */
-    private static Optional<Diagnostic> tooLate(
-            StepGraph graph, Planned planned, Majority now, List<Stretch> engines, List<Stretch> removals) {
-        String hint = "The managers that are to come would do, but they wait for the swarm, and it for the engines."
-                + " Apply first without the change of the engines, and then with it.";
-        return engines.stream()
-                .flatMap(engine -> judged(planned, during(graph, now, removals, engine), node(engine)).stream())
-                .findFirst()
-                .map(said -> said.severity() == Severity.ERROR || locks(planned)
-                        ? Diagnostic.error(said.summary(), said.detail()).withHint(hint)
-                        : said.withHint(hint));
+    /** Nodes return after a swarm is recorded, and that is done after the engines of its managers. */
+    private static Optional<Diagnostic> unrecorded(Majority now, List<Stretch> engines) {
+        long missed = engines.stream()
+                .filter(engine -> now.managers().contains(node(engine)))
+                .count();
+        return Optional.of(Diagnostic.error(
+                                "Managers would be away together",
+                                "The swarm is not recorded yet, and nothing would wait until each is a manager again.")
+                        .withHint("Apply first without the change of the engines, and then with it."))
+                .filter(_ -> missed > 1);
     }
 
     /** The steps that may take the engine of a manager away. */
@@ -155,10 +157,13 @@ public final class OneManagerEngineAtATime implements OrderRule {
      * unlocked.
      */
     private static Stretch whole(StepGraph graph, List<Node> engine) {
-        Node first = engine.getFirst();
+        List<Node> node = graph.steps(engine.getFirst().step().address().as("node"));
+        Node first = node.stream()
+                .filter(step -> step.step() instanceof NoteServices || step.step() instanceof CheckUnlockKey)
+                .findFirst()
+                .orElse(engine.getFirst());
         Node last = engine.getLast();
-        for (Node step : graph.steps(first.step().address().as("node"))) {
-            first = step.step() instanceof NoteServices ? step : first;
+        for (Node step : node) {
             last = step.step() instanceof UnlockNode || step.step() instanceof CheckUpgraded ? step : last;
         }
         return new Stretch(first, last);
@@ -198,15 +203,10 @@ public final class OneManagerEngineAtATime implements OrderRule {
                         "The only manager's engine may restart",
                         "While the engine of " + node.label() + " restarts nobody manages the swarm.")
                 .withHint(
-                        locks(planned)
-                                ? "It comes back locked, and without its key the swarm is lost. Keep what docker swarm unlock-key prints there NOW, for: skep swarm unlock"
+                        Autolock.isOn(planned)
+                                ? "It comes back locked: apply does not touch it unless " + Autolock.VARIABLE
+                                        + " holds what docker swarm unlock-key -q prints there."
                                 : "Three managers would go on.");
-    }
-
-    private static boolean locks(Planned planned) {
-        return planned.spec(Cluster.ADDRESS)
-                .flatMap(swarm -> Values.boolOf(swarm, "autolock"))
-                .orElse(false);
     }
 
     private static boolean managersChange(StepGraph graph, Planned planned, Address changed) {

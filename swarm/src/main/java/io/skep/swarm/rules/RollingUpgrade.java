@@ -38,7 +38,6 @@ public final class RollingUpgrade implements OrderRule {
         List<Stretch> resumed = new ArrayList<>();
         for (Address node : Orders.having(graph, CheckUpgraded.class)) {
             List<Node> steps = graph.steps(node);
-            returnAfterEngine(graph, steps);
             Stretch turn = turn(steps);
             if (steps.stream().anyMatch(step -> step.step() instanceof MakeWay)) {
                 left.put(node, turn);
@@ -105,18 +104,6 @@ public final class RollingUpgrade implements OrderRule {
         return Stream.of("host", "engine")
                 .flatMap(kind -> graph.steps(node.as(kind)).stream())
                 .toList();
-    }
-
-    /** A node that returns before the swarm's own settings are changed waits for its engine by nothing else. */
-    private static void returnAfterEngine(StepGraph graph, List<Node> steps) {
-        for (int index = 1; index < steps.size(); index++) {
-            Node back = steps.get(index);
-            if (steps.get(index - 1).step() instanceof MakeWay) {
-                beneath(graph, back.step().address()).stream()
-                        .filter(earlier -> !graph.comesAfter(back, earlier))
-                        .forEach(earlier -> Orders.order(graph, earlier, back));
-            }
-        }
     }
 
     /** What one drain takes from services must not be noted as how they were before the other. */

@@ -5,13 +5,17 @@ import io.skep.plans.plan.StepGraph;
 import io.skep.plans.plan.StepGraph.Node;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
+import io.skep.swarm.content.CreateContent;
 import io.skep.swarm.network.CreateNetwork;
 import io.skep.swarm.rules.Orders.Stretch;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
 import java.util.List;
 
-/** Services and networks come once every node they could be on is there, with its labels. */
+/**
+ * Services and networks come once every node they could be on is there, with its labels. So do secrets and configs: a swarm without a recorded node may
+ * still be given up.
+ */
 public final class WorkersBeforeServices implements OrderRule {
 
     @Override
@@ -25,7 +29,8 @@ public final class WorkersBeforeServices implements OrderRule {
         for (Node node : graph.steps()) {
             boolean places = node.step() instanceof CreateService
                     || node.step() instanceof UpdateService
-                    || node.step() instanceof CreateNetwork;
+                    || node.step() instanceof CreateNetwork
+                    || node.step() instanceof CreateContent;
             if (places) {
                 nodes.forEach(joined -> Orders.order(graph, joined.last(), node));
             }

@@ -126,7 +126,10 @@ class LocalStatesTest {
         assertThat(node.following(MANAGER, engine)).isEmpty();
         assertThat(node.following(UNLOCKED, new Change.NoOp(Address.of("engine", "b"))))
                 .isEmpty();
-        assertThat(node.steps(new Change.Update(B, UNLOCKED, UNLOCKED, following), Fleet.staying()))
+        Seen swarm = new Seen.Present(Entries.NONE.with("autolock", Values.bool(true)), Entries.NONE);
+        assertThat(node.steps(
+                        new Change.Update(B, UNLOCKED, UNLOCKED, following),
+                        Fleet.staying().saw(Cluster.ADDRESS, swarm)))
                 .first()
                 .isEqualTo(new UnlockNode(B));
     }

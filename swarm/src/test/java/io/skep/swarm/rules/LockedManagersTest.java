@@ -110,10 +110,10 @@ class LockedManagersTest {
     }
 
     @Test
-    void only_managers_of_an_autolocked_swarm_are_asked_not_to_be_locked() {
+    void only_managers_are_asked_not_to_be_locked_and_also_where_autolock_is_to_end() {
         assertThat(locked(true, "manager")).isTrue();
         assertThat(locked(true, "worker")).isFalse();
-        assertThat(locked(false, "manager")).isFalse();
+        assertThat(locked(false, "manager")).isTrue();
     }
 
     private static boolean locked(boolean autolock, String role) {

@@ -12,6 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.fake.FakePlanned;
 import io.skep.swarm.node.NodeType;
 import java.util.ArrayList;
@@ -103,21 +104,22 @@ class OutageTest {
     }
 
     @Test
-    void a_node_returns_once_its_engine_is_there_and_before_the_swarms_own_settings_change() {
+    void the_swarms_own_settings_change_after_the_nodes_that_return_and_before_those_that_come() {
         there("a", "manager");
         Change engine = new Change.Update(engine("a"), Entries.NONE, Entries.NONE, List.of(LOGS));
         Change swarm = new Change.Update(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of());
         planned.changes(engine).changes(swarm);
-        List<Step> steps = new ArrayList<>(TYPE.before(update("a"), engine, planned));
-        steps.addAll(TYPE.before(update("a"), swarm, planned));
-        graph.with(steps).with(List.of(new Configure(engine("a"))));
+        graph.with(TYPE.steps(update("a"), planned))
+                .with(TYPE.steps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), planned))
+                .with(new SwarmType().steps(swarm, planned));
 
-        graph.ruledBy(planned, new RollingUpgrade());
+        graph.ruledBy(planned, new SettingsBetweenNodes());
 
-        assertThat(TYPE.steps(update("a"), planned)).isEmpty();
-        assertThat(graph.ordered("engine.a:Configure", "node.a:ApplyNodeSettings"))
+        assertThat(TYPE.waitsFor(engine)).isTrue();
+        assertThat(TYPE.waitsFor(swarm)).isFalse();
+        assertThat(graph.ordered("node.a:CheckUpgraded", "swarm.cluster:UpdateSwarm"))
                 .isTrue();
-        assertThat(graph.ordered("node.a:ApplyNodeSettings", "node.a:CheckUpgraded"))
+        assertThat(graph.ordered("swarm.cluster:UpdateSwarm", "node.b:JoinNode"))
                 .isTrue();
     }
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** 7. No secret is in state, journal or words for people: here, the join tokens and private keys. */
+/** 7. No secret is in state, journal or words for people: here, the join tokens, unlock keys and private keys. */
 public final class SecretsUnseen implements Promise {
 
-    private static final List<String> SECRETS = List.of("secretof", "PRIVATE KEY");
+    private static final List<String> SECRETS = List.of("secretof", "SWMKEY", "PRIVATE KEY");
 
     private int texts;
     private int words;

@@ -1,0 +1,43 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A swarm is recorded and its first node is not, as after a kill between the two, and the next topology does without that host. */
+class AbandonedSwarmTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void it_ends_before_its_host_goes_and_another_is_begun() throws IOException {
+        SimulatedSkep skep = new SimulatedSkep(folder, new FakePace());
+        applied(skep, "alpha");
+        assertThat(skep.type("state", "rm", "node.alpha").exit()).isZero();
+
+        assertThat(applied(skep, "bravo"))
+                .containsSubsequence("End the swarm", "Begin the swarm on bravo", "Destroy host alpha");
+        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+    }
+
+    private String applied(SimulatedSkep skep, String manager) throws IOException {
+        Files.writeString(folder.resolve("main.hcl"), """
+                host "%s" {
+                  driver "simulated" {}
+                  engine {}
+                  swarm { role = "manager" }
+                }
+                swarm {}
+                """.formatted(manager));
+        Left left = skep.type("apply", "-auto-approve");
+        assertThat(left.exit()).as(left.out() + left.err()).isZero();
+        return left.out();
+    }
+}

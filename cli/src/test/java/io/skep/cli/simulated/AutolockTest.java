@@ -1,0 +1,157 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.fake.FakeSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No apply leaves a manager behind a lock to which nobody has the key. */
+class AutolockTest {
+
+    private static final String ON = "autolock = true";
+    private static final String ROTATED = ON + "  rotate { unlock_key = 2 }";
+
+    private final FakePace pace = new FakePace();
+    private final Path folder;
+    private final SimulatedWorld world;
+    private SimulatedSkep skep;
+
+    AutolockTest(@TempDir Path folder) {
+        this.folder = folder;
+        this.world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND);
+        this.skep = new SimulatedSkep(folder, world, pace);
+    }
+
+    @Test
+    void the_only_manager_is_upgraded_only_by_somebody_who_has_its_key() throws Exception {
+        applied(1, "27.5", ON);
+        write(1, "28.5", ON);
+
+        assertThat(typed(0, "plan")).contains("It comes back locked", "SKEP_UNLOCK_KEY");
+        assertThat(failed()).contains("SKEP_UNLOCK_KEY is not set").doesNotContain("Drain m");
+        give("SWMKEY-1-wrong");
+        assertThat(failed()).contains("SKEP_UNLOCK_KEY is not the swarm's key").doesNotContain("Drain m", "SWMKEY");
+        assertThat(world.engine("m-0").member().state()).isEqualTo("active");
+
+        give(swarm().unlockKey() + "\n");
+        assertThat(applied(1, "28.5", ON)).contains("Unlock m-0").doesNotContain("SWMKEY");
+    }
+
+    @Test
+    void managers_are_unlocked_after_their_upgrade_also_by_the_plan_that_turns_autolock_off() throws Exception {
+        applied(3, "27.5", ON);
+
+        assertThat(applied(3, "28.5", "autolock = false"))
+                .containsSubsequence("Unlock m-1", "Unlock m-2", "Unlock m-0", "Change the swarm's settings");
+    }
+
+    @Test
+    void managers_of_a_swarm_whose_record_is_lost_are_upgraded_once_it_is_back() throws Exception {
+        applied(3, "27.5", ON);
+        typed(0, "state", "rm", "swarm.cluster", "node.m[0]", "node.m[1]", "node.m[2]");
+        write(3, "28.5", ON);
+
+        assertThat(failed()).contains("Managers would be away together");
+        applied(3, "27.5", ON);
+        applied(3, "28.5", ON);
+    }
+
+    @Test
+    void engines_of_managers_are_not_upgraded_without_their_nodes() throws Exception {
+        applied(3, "27.5", ON);
+        write(3, "28.5", ON);
+
+        assertThat(typed(8, "apply", "-auto-approve", "-target=engine.m"))
+                .contains("A manager would stay locked", "-target='node.m[0]'");
+    }
+
+    @Test
+    void a_locked_manager_is_opened_before_the_key_is_made_anew() throws Exception {
+        applied(3, "27.5", ON);
+        reboot("m-1");
+
+        assertThat(applied(3, "27.5", ROTATED)).containsSubsequence("Unlock m-1", "Change the swarm's settings");
+    }
+
+    @Test
+    void a_manager_that_missed_a_new_key_is_opened_with_the_former_one() throws Exception {
+        applied(3, "27.5", ON);
+        String former = swarm().unlockKey();
+        missed(ROTATED);
+
+        assertThat(failed()).contains("Put the former one into SKEP_UNLOCK_KEY");
+        give(former);
+        assertThat(applied(3, "27.5", ROTATED)).doesNotContain("Join m-1");
+    }
+
+    @Test
+    void a_manager_that_missed_the_end_of_autolock_joins_anew() throws Exception {
+        applied(3, "27.5", ON);
+        missed("autolock = false");
+
+        assertThat(applied(3, "27.5", "autolock = false")).contains("Join m-1 as manager");
+        assertThat(swarm().objects("nodes")).hasSize(3);
+    }
+
+    /** The swarm gets other settings while the engine of {@code m-1} is locked. */
+    private void missed(String settings) throws Exception {
+        reboot("m-1");
+        write(3, "27.5", settings);
+        typed(0, "apply", "-auto-approve", "-target=swarm.cluster");
+    }
+
+    private void reboot(String host) throws InterruptedException {
+        world.reboot(host, Duration.ofSeconds(1));
+        pace.pause(Duration.ofSeconds(30));
+    }
+
+    private void give(String key) {
+        skep = skep.with(Map.of("SKEP_UNLOCK_KEY", key));
+    }
+
+    private FakeSwarm swarm() {
+        return world.swarms().iterator().next();
+    }
+
+    /** What an apply says after which nothing is left to do. */
+    private String applied(int managers, String version, String settings) throws IOException {
+        write(managers, version, settings);
+        String said = typed(0, "apply", "-auto-approve");
+        typed(0, "plan", "-detailed-exitcode");
+        return said;
+    }
+
+    private String failed() {
+        Left left = skep.type("apply", "-auto-approve");
+        assertThat(left.exit()).isNotZero();
+        return left.out() + left.err();
+    }
+
+    private void write(int managers, String version, String settings) throws IOException {
+        Files.writeString(folder.resolve("main.hcl"), """
+                skep { name = "shop" }
+                host "m" {
+                  count = %d
+                  driver "simulated" {}
+                  engine { version = "%s" }
+                  swarm { role = "manager" }
+                }
+                swarm { %s }
+                """.formatted(managers, version, settings));
+    }
+
+    private String typed(int exit, String... words) {
+        Left left = skep.type(words);
+        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(exit);
+        return left.out() + left.err();
+    }
+}

@@ -1,0 +1,50 @@
+package io.skep.cli.simulated;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Scenarios in which much comes together, as it seldom does in {@link Scenario#random}: half of the swarms are autolocked, an apply has up to four
+ * differences, the swarm's own settings and what services stand on among them, and kills are counted in writes of the state, since most other events install engines.
+ */
+final class Crowded {
+
+    private static final int WRITES = 120;
+
+    private Crowded() {}
+
+    /** The scenario of a seed: always the same. */
+    static Scenario scenario(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Shape shape = Shape.random(random);
+        if (random.nextBoolean()) {
+            shape = shape.with("autolock", "true");
+        }
+        if (random.nextInt(4) == 0) {
+            shape = shape.with("page", "1");
+        }
+        List<Operation> operations = new ArrayList<>();
+        for (int left = 2 + random.nextInt(2); left > 0; left--) {
+            Operation usual = Operation.random(random, shape);
+            int kill = random.nextBoolean() ? 0 : -1 - random.nextInt(random.nextBoolean() ? WRITES / 4 : WRITES);
+            operations.add(new Operation(usual.verb(), usual.what(), kill, usual.faults()));
+            for (int differences = 1 + random.nextInt(4); differences > 0; differences--) {
+                shape = changed(shape, random);
+            }
+        }
+        return new Scenario(operations);
+    }
+
+    private static Shape changed(Shape shape, SplittableRandom random) {
+        return switch (random.nextInt(12)) {
+            case 0 -> shape.with("autolock", Boolean.toString(random.nextBoolean()));
+            case 1 -> shape.with("task_history_limit", Integer.toString(1 + random.nextInt(2)));
+            case 2 -> shape.with("mtu", random.nextBoolean() ? "1400" : "1450");
+            case 3 -> shape.with("version", random.nextBoolean() ? "28.5" : "29.0");
+            case 4 -> shape.with("page", Integer.toString(1 + random.nextInt(3)));
+            case 5 -> random.nextBoolean() ? shape.with("subnet", "10.9.0.0/24") : shape.with("order", "start-first");
+            default -> shape.changed(random);
+        };
+    }
+}

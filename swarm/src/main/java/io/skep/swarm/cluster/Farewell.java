@@ -1,0 +1,32 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.apply.World;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Seen;
+import io.skep.swarm.document.Words;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The last question to a host before it is made to leave a swarm. Once it has been passed over nothing would make it leave any more. */
+public final class Farewell {
+
+    private static final Duration RETURN = Duration.ofSeconds(90);
+
+    private Farewell() {}
+
+    /** What the host says of its place in a swarm. One that was there when the plan was made is waited for; empty, and told, where it stays silent. */
+    public static Optional<Membership> membership(World world, Address host) throws InterruptedException {
+        Duration limit = world.seen(host) instanceof Seen.Present ? RETURN : Duration.ZERO;
+        try {
+            return Optional.of(Patience.until(
+                    world,
+                    limit,
+                    host.label() + ": it did not answer",
+                    () -> Optional.of(Membership.of(Engines.look(world, host)))));
+        } catch (RemoteException silent) {
+            world.say(host.label() + " does not answer and cannot be asked to leave: " + Words.of(silent));
+            return Optional.empty();
+        }
+    }
+}
