@@ -1,6 +1,7 @@
 package io.skep.cli.simulated;
 
 import io.skep.swarm.cluster.Autolock;
+import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeMember;
 import io.skep.swarm.fake.FakeSwarm;
 import java.util.List;
@@ -45,8 +46,10 @@ final class KeyKeeper {
     private List<FakeMember> lockedAlone() {
         return world.names().stream()
                 .map(world::engine)
-                .filter(engine -> engine.swarm() instanceof FakeSwarm swarm && managers(swarm) == 1)
-                .map(engine -> engine.member())
+                .filter(engine -> Optional.ofNullable(engine.swarm())
+                        .filter(swarm -> managers(swarm) == 1)
+                        .isPresent())
+                .map(FakeEngine::member)
                 .filter(member -> member.state().equals("locked"))
                 .toList();
     }
