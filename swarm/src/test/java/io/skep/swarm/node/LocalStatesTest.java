@@ -118,6 +118,20 @@ class LocalStatesTest {
     }
 
     @Test
+    void nobody_is_asked_for_the_key_before_an_engine_that_is_down_is_started() {
+        Address engine = Address.of("engine", "b");
+        Change.Update node = new Change.Update(B, UNLOCKED, UNLOCKED, List.of());
+        FakePlanned silent = Fleet.staying().saw(Cluster.ADDRESS, new Seen.Unreachable("no manager answers"));
+        Entries down = Entries.NONE.with("running", Values.bool(false));
+
+        assertThat(new NodeType().before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
+                .isEmpty();
+        assertThat(new NodeType()
+                        .before(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), silent))
+                .containsExactly(new CheckUnlockKey(B));
+    }
+
+    @Test
     void a_changed_engine_is_followed_by_a_look_whether_its_manager_is_locked() {
         Change engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
         NodeType node = new NodeType();
