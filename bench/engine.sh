@@ -2,7 +2,8 @@
 # engine.sh [SIZE...]: what the engine of change costs, beside terraform's, for the same shapes: CPU seconds (user and
 # system) and the peak memory of the whole process, of plan, apply, a plan of nothing and destroy. Nothing is made: skep's
 # hosts are simulated, terraform's resources are terraform_data. CPU time, not elapsed time, so that a busy machine counts
-# less. SHAPES limits the shapes, THEIRS_UP_TO the sizes that terraform is run with.
+# less. SHAPES limits the shapes, THEIRS_UP_TO the sizes that terraform is run with; of RUNS runs the median time and the
+# greatest memory are told.
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/bin/setup.sh"
@@ -10,6 +11,7 @@ home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 sizes=${*:-100 1000 10000}
 theirs_up_to=${THEIRS_UP_TO:-1000}
 shapes=${SHAPES:-$shapes}
+runs=${RUNS:-1}
 operations="plan apply no-op destroy"
 export CHECKPOINT_DISABLE=1
 
@@ -28,13 +30,14 @@ measured() {
 
 run_ours() {
     local words
+    rm -rf "$1/.skep"
     for operation in $operations; do
         case $operation in
         plan | no-op) words="plan" ;;
         *) words="$operation -auto-approve" ;;
         esac
         # shellcheck disable=SC2086 # words
-        measured "$1.costs" "$home/skep" -chdir="$1" $words
+        measured "$1.$operation" "$home/skep" -chdir="$1" $words
     done
 }
 
@@ -47,7 +50,7 @@ run_theirs() {
         *) words="$operation -input=false -auto-approve" ;;
         esac
         # shellcheck disable=SC2086 # words
-        measured "$1.costs" terraform -chdir="$1" $words
+        measured "$1.$operation" terraform -chdir="$1" $words
     done
 }
 
@@ -60,6 +63,17 @@ folder() {
     theirs) theirs "$2" "$3" >"$folder/main.tf" ;;
     esac
     printf '%s' "$folder"
+}
+
+# costs TOOL SHAPE SIZE: runs the operations, and leaves one line for each in the file beside its folder.
+costs() {
+    local folder
+    folder=$(folder "$@")
+    for _ in $(seq "$runs"); do "run_$1" "$folder"; done
+    for operation in $operations; do
+        sort -n "$folder.$operation" |
+            awk '{ seconds[NR] = $1; if ($2 > peak) peak = $2 } END { print seconds[int(NR / 2) + 1], peak }'
+    done >"$folder.costs"
 }
 
 # rows SHAPE SIZE: one row for each operation; the growth is that of ours since the size before.
@@ -93,8 +107,8 @@ echo "|---|--:|---|--:|--:|--:|--:|--:|--:|"
 for shape in $shapes; do
     smaller=
     for size in $sizes; do
-        run_ours "$(folder ours "$shape" "$size")"
-        [ "$size" -gt "$theirs_up_to" ] || run_theirs "$(folder theirs "$shape" "$size")"
+        costs ours "$shape" "$size"
+        [ "$size" -gt "$theirs_up_to" ] || costs theirs "$shape" "$size"
         rows "$shape" "$size"
         smaller=$size
     done
