@@ -16,6 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeStore {
 
     private final TreeMap<String, Map<String, ObjectNode>> objects = new TreeMap<>();
+    /** An index, as a real swarm's store has one by role: each of thousands of nodes that join asks for the managers. */
+    private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
+
     private final Keeper keeper;
     private final String prefix;
     private int count;
@@ -29,6 +32,7 @@ final class FakeStore {
             if (key.startsWith(this.prefix)) {
                 ObjectNode object = (ObjectNode) Json.parse(text);
                 of(words[2]).put(words[3], object);
+                index(words[2], object);
                 count = Math.max(count, object.path("Version").path("Index").asInt(0));
             }
         });
@@ -53,6 +57,13 @@ final class FakeStore {
 
     List<ObjectNode> list(String kind) {
         return new ArrayList<>(of(kind).values());
+    }
+
+    /** The objects of a kind among which are all that fit the filters of a request, in the order of {@link #list}. */
+    List<ObjectNode> candidates(String kind, JsonNode filters) {
+        boolean forManagers =
+                kind.equals("nodes") && filters.path("role").equals(Json.array().add("manager"));
+        return forManagers ? new ArrayList<>(managers.values()) : list(kind);
     }
 
     /** By id, else by name. */
@@ -86,6 +97,7 @@ final class FakeStore {
 
     void remove(String kind, String id) {
         of(kind).remove(id);
+        managers.remove(id);
         count++;
         keeper.drop(prefix + kind + "/" + id);
     }
@@ -94,7 +106,17 @@ final class FakeStore {
         return objects.computeIfAbsent(kind, _ -> new TreeMap<>());
     }
 
+    private void index(String kind, ObjectNode object) {
+        if (kind.equals("nodes")
+                && object.path("Spec").path("Role").asString("").equals("manager")) {
+            managers.put(idOf(object), object);
+        } else {
+            managers.remove(idOf(object));
+        }
+    }
+
     private void touch(String kind, ObjectNode object) {
+        index(kind, object);
         object.set("Version", Json.object().put("Index", ++count));
         // Tasks are made again from their services.
         if (!kind.equals("tasks")) {

@@ -268,7 +268,9 @@ public final class FakeSwarm {
         JsonNode filters = Json.parse(query.getOrDefault("filters", "{}"));
         if (parts.length == 1) {
             ArrayNode list = Json.array();
-            store.list(kind).stream().filter(each -> tasks.fits(each, filters)).forEach(list::add);
+            store.candidates(kind, filters).stream()
+                    .filter(each -> tasks.fits(each, filters))
+                    .forEach(list::add);
             return FakeAnswer.ok(kind.equals("nodes") ? hazy(list) : list);
         }
         if (parts[1].equals("create")) {
