@@ -44,6 +44,8 @@ final class BlockInstances {
     private final Lazy<List<Instance>> instances;
     private final Lazy<References> references;
     private final Repetition repetition;
+    /** Filled once somebody asks: thousands of blocks may each depend on one of thousands of instances. */
+    private final Map<String, Address> byWrittenKey = new HashMap<>();
 
     BlockInstances(
             BlockType type,
@@ -90,6 +92,14 @@ final class BlockInstances {
     /** The addresses of all instances; reports and fails where they cannot be told. */
     List<Address> addresses() {
         return instances.get().stream().map(Instance::address).toList();
+    }
+
+    /** The address of the instance with a key, written as in {@link Address#key}; fails like {@link #addresses}. */
+    Optional<Address> address(String key) {
+        if (byWrittenKey.isEmpty()) {
+            addresses().forEach(each -> each.key().ifPresent(written -> byWrittenKey.put(written, each)));
+        }
+        return Optional.ofNullable(byWrittenKey.get(key));
     }
 
     /** What a reference to this block is; the one who refers needs its resource, or that of the element taken. */

@@ -105,16 +105,14 @@ final class DependsOn {
 
     /** All instances, or the one of the key. */
     private List<Address> instances(BlockInstances block, Optional<String> key, Expression written) {
-        List<Address> all = block.addresses();
         if (key.isEmpty()) {
-            return all;
+            return block.addresses();
         }
-        List<Address> one =
-                all.stream().filter(address -> address.key().equals(key)).toList();
+        Optional<Address> one = block.address(key.get());
         if (one.isEmpty()) {
             report("There is no instance [" + key.get() + "] of this block.", written);
         }
-        return one;
+        return one.stream().toList();
     }
 
     /** The key as an address writes it. */

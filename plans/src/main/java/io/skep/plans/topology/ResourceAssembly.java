@@ -40,12 +40,12 @@ final class ResourceAssembly {
      * for: who needs it needs what it needs. Who needs a block that becomes resources of other names, such as a stack, needs them all.
      */
     SortedMap<Address, Resource> resources() {
-        TreeMap<Address, Resource> settled = new TreeMap<>();
-        resources.forEach((address, resource) -> {
+        TreeMap<Address, Resource> settled = new TreeMap<>(resources);
+        settled.replaceAll((address, resource) -> {
             TreeSet<Address> needs = new TreeSet<>();
             resource.needs().forEach(need -> settle(need, needs, new TreeSet<>()));
             needs.remove(address);
-            settled.put(address, new Resource(address, resource.spec(), needs, resource.place()));
+            return new Resource(address, resource.spec(), needs, resource.place());
         });
         return settled;
     }
@@ -85,7 +85,7 @@ final class ResourceAssembly {
 
     private void settle(Address need, SortedSet<Address> into, SortedSet<Address> seen) {
         SortedSet<Address> behind = referredNeeds.get(need);
-        if (resources.containsKey(need) || behind == null) {
+        if (places.containsKey(need) || behind == null) {
             into.add(need);
         } else if (seen.add(need)) {
             behind.forEach(next -> settle(next, into, seen));

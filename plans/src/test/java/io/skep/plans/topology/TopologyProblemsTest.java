@@ -210,6 +210,21 @@ class TopologyProblemsTest {
     }
 
     @Test
+    void depends_on_takes_a_key_only_as_an_instance_has_it() {
+        assertThat(problems("""
+                        network "counted" { count = 2 }
+                        network "single" {}
+                        network "a" { depends_on = [network.counted[1], network.counted[2]] }
+                        network "b" { depends_on = [network.counted["1"]] }
+                        network "c" { depends_on = [network.single[0]] }
+                        """))
+                .containsExactly(
+                        "main.hcl:3:49: Invalid depends_on; There is no instance [2] of this block.",
+                        "main.hcl:4:29: Invalid depends_on; There is no instance [\"1\"] of this block.",
+                        "main.hcl:5:29: Invalid depends_on; There is no instance [0] of this block.");
+    }
+
+    @Test
     void a_value_that_does_not_fit_its_attribute_is_told_at_the_value() {
         assertThat(problems("""
                         service "s" {
