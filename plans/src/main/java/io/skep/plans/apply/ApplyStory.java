@@ -11,7 +11,6 @@ import io.skep.plans.state.Ledger;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
 import io.skep.plans.state.form.SecretDigest;
-import io.skep.plans.state.form.Sha256;
 import io.skep.plans.state.form.StoredForm;
 import io.skep.plans.text.Diagnostic;
 import java.util.ArrayList;
@@ -111,7 +110,7 @@ public final class ApplyStory {
             List<JournalEntry> refreshed,
             StoredForm form,
             Promised promised) {
-        Journal journal = setting.store().open(start.stored(), plan.topology(), Sha256.hex(PlanFile.bytes(plan, form)));
+        Journal journal = setting.store().open(start.stored(), plan.topology(), PlanFile.checksum(plan, form));
         Book book = new Book(journal, start.stored(), plan.topology());
         List<JournalEntry> first = new ArrayList<>(plan.terms().notes());
         first.addAll(refreshed);

@@ -13,6 +13,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,7 @@ public final class Looker {
         private final Facts facts = new Facts();
         private final Sight sight;
         private final Semaphore limit = new Semaphore(setting.parallelism());
-        private final Map<Address, CountDownLatch> ended = new TreeMap<>();
+        private final Map<Address, CountDownLatch> ended = new LinkedHashMap<>();
 
         Round(
                 State state,

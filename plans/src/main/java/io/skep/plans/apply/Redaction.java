@@ -55,6 +55,9 @@ final class Redaction {
 
     /** The entries with every secret in them covered. */
     Entries covered(Entries entries) {
+        if (secrets.isEmpty()) {
+            return entries;
+        }
         TreeMap<String, Value> covered = new TreeMap<>();
         entries.entries().forEach((key, value) -> covered.put(covered(key), covered(value)));
         return new Entries(covered);

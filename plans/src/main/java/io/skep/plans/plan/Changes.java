@@ -6,7 +6,6 @@ import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Difference;
 import io.skep.plans.resource.Ignored;
 import io.skep.plans.resource.Lifecycle;
-import io.skep.plans.resource.Needs;
 import io.skep.plans.resource.Resource;
 import io.skep.plans.resource.ResourceType;
 import io.skep.plans.resource.Seen;
@@ -57,9 +56,9 @@ final class Changes {
         this.resolution = new Resolution(situation.resolving(), this::stableOutputs);
     }
 
-    /** Decides on all of them. */
-    void decide() {
-        for (Address address : Needs.order(situation.wantedNeeds()).order()) {
+    /** Decides on all of them; {@code order} has what is wanted, each after what it needs. */
+    void decide(List<Address> order) {
+        for (Address address : order) {
             situation.wanted(address).ifPresent(resource -> {
                 Entries spec = kept(address, resolution.known(resource.spec()));
                 specs.put(address, spec);

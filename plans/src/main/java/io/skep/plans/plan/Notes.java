@@ -24,7 +24,7 @@ record Notes(Situation situation, SortedSet<Address> selected) {
     List<JournalEntry> imports(SortedMap<Address, Change> changes) {
         List<JournalEntry> notes = new ArrayList<>();
         situation.wanted().forEach((address, resource) -> {
-            if (selected.contains(address) && situation.imported(address).isPresent()) {
+            if (situation.imported(address).isPresent() && selected.contains(address)) {
                 boolean settled = changes.get(address) instanceof Change.NoOp;
                 notes.add(new JournalEntry.Settled(new Recorded(
                         address,
@@ -42,7 +42,7 @@ record Notes(Situation situation, SortedSet<Address> selected) {
     List<JournalEntry> setAside(SortedMap<Address, Change> changes) {
         List<JournalEntry> notes = new ArrayList<>();
         changes.forEach((address, change) -> {
-            if (selected.contains(address) && change instanceof Change.Replace replace && replace.createFirst()) {
+            if (change instanceof Change.Replace replace && replace.createFirst() && selected.contains(address)) {
                 found(address, replace).ifPresent(notes::add);
                 notes.add(new JournalEntry.Moved(address, situation.former(address)));
             }

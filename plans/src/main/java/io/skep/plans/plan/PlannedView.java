@@ -9,6 +9,7 @@ import io.skep.plans.state.Recorded;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,7 @@ final class PlannedView implements Planned {
     private final Situation situation;
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
+    private final List<Address> addresses;
     /** By kind, once somebody asked: types ask for each of their resources. */
     private final Map<String, SortedSet<Address>> wanted = new HashMap<>();
 
@@ -30,6 +32,7 @@ final class PlannedView implements Planned {
         this.situation = situation;
         this.specs = new HashMap<>(specs);
         this.changes = new HashMap<>(changes);
+        this.addresses = List.copyOf(situation.addresses());
     }
 
     @Override
@@ -39,7 +42,7 @@ final class PlannedView implements Planned {
 
     private SortedSet<Address> wantedOf(String kind) {
         TreeSet<Address> all = new TreeSet<>();
-        for (Address address : situation.addresses()) {
+        for (Address address : addresses) {
             if (address.kind().equals(kind) && stays(address)) {
                 all.add(address);
             }

@@ -68,10 +68,11 @@ public final class Planner {
                         : new TreeMap<>();
         Situation asked = new Situation(
                 wanted, moves.state(), seen, types, new Differ(digests), resolving, options, topology.directions());
-        Needs.order(asked.wantedNeeds()).circle().ifPresent(circle -> problems.add(circular(circle, wanted)));
+        Needs needs = Needs.order(asked.wantedNeeds());
+        needs.circle().ifPresent(circle -> problems.add(circular(circle, wanted)));
         Changes changes = new Changes(asked);
         if (options.mode() != PlanOptions.Mode.REFRESH_ONLY) {
-            changes.decide();
+            changes.decide(needs.order());
         }
         Situation situation = asked.wanting(changes.specs());
         SortedSet<Address> selected = Selection.of(situation, changes.all(), problems);

@@ -70,9 +70,8 @@ record Situation(
 
     /** The same with wanted specs that are known better. */
     Situation wanting(SortedMap<Address, Entries> specs) {
-        TreeMap<Address, Resource> resolved = new TreeMap<>();
-        wanted.forEach((address, resource) ->
-                resolved.put(address, resource.with(specs.getOrDefault(address, resource.spec()))));
+        TreeMap<Address, Resource> resolved = new TreeMap<>(wanted);
+        resolved.replaceAll((address, resource) -> resource.with(specs.getOrDefault(address, resource.spec())));
         return new Situation(resolved, state, seen, types, differ, resolving, options, directions);
     }
 

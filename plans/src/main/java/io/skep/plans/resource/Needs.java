@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -19,46 +21,40 @@ import java.util.SortedSet;
  */
 public record Needs(List<Address> order, Optional<List<Address>> circle) {
 
-    private enum Visit {
-        UNDER_WAY,
-        DONE
-    }
-
     private record Frame(Address address, Iterator<Address> left) {}
 
     /** Orders resources by their needs. Needs no deep stack for a long chain. */
     public static Needs order(SortedMap<Address, SortedSet<Address>> needs) {
-        Map<Address, Visit> visits = new HashMap<>();
+        Map<Address, SortedSet<Address>> unvisited = new HashMap<>(needs);
+        Set<Address> underWay = new HashSet<>();
         List<Address> order = new ArrayList<>(needs.size());
         Optional<List<Address>> circle = Optional.empty();
         Deque<Frame> path = new ArrayDeque<>();
         for (Address start : needs.keySet()) {
-            enter(start, needs, visits, path);
+            enter(start, unvisited, underWay, path);
             while (!path.isEmpty()) {
                 Frame top = path.getLast();
                 if (!top.left.hasNext()) {
-                    visits.put(top.address, Visit.DONE);
+                    underWay.remove(top.address);
                     order.add(top.address);
                     path.removeLast();
                     continue;
                 }
                 Address next = top.left.next();
-                if (visits.get(next) == Visit.UNDER_WAY && circle.isEmpty()) {
+                if (underWay.contains(next) && circle.isEmpty()) {
                     circle = Optional.of(closing(path, next));
                 }
-                enter(next, needs, visits, path);
+                enter(next, unvisited, underWay, path);
             }
         }
         return new Needs(order, circle);
     }
 
     private static void enter(
-            Address address,
-            SortedMap<Address, SortedSet<Address>> needs,
-            Map<Address, Visit> visits,
-            Deque<Frame> path) {
-        SortedSet<Address> left = needs.get(address);
-        if (left != null && visits.putIfAbsent(address, Visit.UNDER_WAY) == null) {
+            Address address, Map<Address, SortedSet<Address>> unvisited, Set<Address> underWay, Deque<Frame> path) {
+        SortedSet<Address> left = unvisited.remove(address);
+        if (left != null) {
+            underWay.add(address);
             path.addLast(new Frame(address, left.iterator()));
         }
     }

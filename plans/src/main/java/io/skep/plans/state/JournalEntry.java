@@ -11,7 +11,7 @@ import java.util.SortedMap;
 public sealed interface JournalEntry {
 
     /**
-     * An apply of the plan with this digest began, or another operation that changes the state, as {@code state rm}; in process {@code pid}.
+     * An apply of the plan with this checksum began, or another operation that changes the state, as {@code state rm}; in process {@code pid}.
      * Its serial is the line's.
      */
     record Opened(String lineage, String topology, String operation, String plan, long pid, Instant at)

@@ -33,7 +33,7 @@ public interface StateStore {
     /**
      * Opens the journal of a new apply, with the next serial. Fails where the stored state is not the given one any more.
      *
-     * @param plan digest of the plan that is applied
+     * @param plan the checksum of the plan that is applied, as it stands in its file
      */
     Journal open(State state, String topology, String plan);
 

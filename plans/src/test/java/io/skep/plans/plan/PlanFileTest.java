@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class PlanFileTest {
     @TempDir
@@ -40,6 +41,18 @@ class PlanFileTest {
                 .with("from", FakeResolving.output("net.n[\"a\"]", "id"))
                 .needing("net.n[\"a\"]")
                 .output("id", FakeResolving.output("net.n[\"a\"]", "id"));
+    }
+
+    @Test
+    void the_journal_names_a_plan_by_the_checksum_in_its_file() throws Exception {
+        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
+        String checksum = JsonMapper.shared().readTree(file).path("checksum").stringValue();
+
+        bench.apply(PlanFile.read(file, Bench.TYPES));
+
+        assertThat(Files.readAllLines(folder.resolve(".skep/state/journal-1.jsonl"))
+                        .getFirst())
+                .contains("\"plan\":\"" + checksum + "\"");
     }
 
     @Test

@@ -36,6 +36,11 @@ public record CheckedDocument(String content, List<Upgrade> upgrades, String rem
         return (form.readable(document) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
+    /** The checksum that the file of a record has in it. */
+    public String checksum(Object record, StoredForm form) {
+        return checksum(version(), form.tree(record), form);
+    }
+
     /** The record a file holds, of whatever format so far; every kind of damage and a newer format is a {@link UserError} that names the file. */
     public <T> T read(byte[] bytes, String file, Class<T> type, StoredForm form) {
         if (bytes.length == 0) {
