@@ -419,6 +419,18 @@ class CommandsTest {
     }
 
     @Test
+    void programs_get_the_actions_of_a_saved_plan_and_what_becomes_of_outputs() {
+        assertThat(here.type("plan", "-out=p.plan", "-json").out())
+                .contains("\"outputs\":{\"first\":{\"sensitive\":false,\"action\":\"create\"}}");
+
+        Left left = here.type("apply", "-json", "p.plan");
+
+        assertThat(left.out().lines().filter(line -> line.contains("\"type\":\"apply_")))
+                .isNotEmpty()
+                .allMatch(line -> line.contains("\"action\":\"create\""));
+    }
+
+    @Test
     void programs_get_errors_as_diagnostics() {
         here.type("plan", "-out=p.plan");
         here.type("apply", "-auto-approve");

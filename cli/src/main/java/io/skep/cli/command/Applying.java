@@ -67,6 +67,7 @@ final class Applying {
 
     ExitCode apply(Plan plan, Resolving resolving, String operation) throws InterruptedException {
         Instant start = work.skep().around().pace().now();
+        work.report().begins(plan);
         Outcome outcome = carryOut(plan, resolving);
         String took = Elapsed.inAll(
                 Duration.between(start, work.skep().around().pace().now()));

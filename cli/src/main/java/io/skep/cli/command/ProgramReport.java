@@ -48,12 +48,17 @@ final class ProgramReport implements Report {
     @Override
     public void plan(Plan plan, SortedMap<String, Value> known) {
         diagnostics(plan.warnings(), ReadSources.of(plan));
-        lines.plan(plan);
+        lines.plan(plan, known);
     }
 
     @Override
     public void costs(FleetCost cost) {
         lines.line(CostText.brief(cost), "costs", Json.object().with("costs", CostJson.of(cost)));
+    }
+
+    @Override
+    public void begins(Plan plan) {
+        lines.begins(plan);
     }
 
     @Override

@@ -28,6 +28,9 @@ interface Report extends AutoCloseable {
     /** What the hosts of the plan just told cost. */
     void costs(FleetCost cost);
 
+    /** That a plan is about to be carried out, which a saved one is without having been told. */
+    void begins(Plan plan);
+
     /** That everything planned is done; {@code operation} is {@code apply} or {@code destroy}. */
     void done(Summary summary, String operation, String took);
 

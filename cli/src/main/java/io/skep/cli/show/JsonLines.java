@@ -63,18 +63,28 @@ public final class JsonLines implements Screen {
         print("info", message, type, more);
     }
 
-    /** Drift, changes and their summary; remembered, so that later events can name their action. */
-    public synchronized void plan(Plan plan) {
+    /** Drift, changes, their summary, and what becomes of the outputs, which are {@code known} as they were after the last apply. */
+    public synchronized void plan(Plan plan, SortedMap<String, Value> known) {
         plan.drift().forEach(change -> change("resource_drift", "Drift detected", change, plan));
         for (Change change : plan.changes()) {
             String action = PlanReason.action(change, plan);
             if (!action.equals("noop")) {
-                actions.put(change.address(), action);
                 change("planned_change", "Plan to " + action, change, plan);
             }
         }
         Summary summary = Summary.of(plan);
         summary("Plan: " + summary.text(), summary, "plan");
+        Json.Fields outputs = PlanJson.outputActions(plan, known);
+        if (!outputs.map().isEmpty()) {
+            outputs(outputs);
+        }
+    }
+
+    /** Prints nothing; the events that follow name the actions of this plan. */
+    public synchronized void begins(Plan plan) {
+        plan.changes().stream()
+                .filter(change -> !(change instanceof Change.NoOp))
+                .forEach(change -> actions.put(change.address(), JsonParts.action(change)));
     }
 
     /** What an apply has done in all. */
@@ -83,11 +93,15 @@ public final class JsonLines implements Screen {
     }
 
     public synchronized void outputs(SortedMap<String, Value> outputs) {
+        outputs(PlanJson.outputs(outputs));
+    }
+
+    private void outputs(Json.Fields outputs) {
         print(
                 "info",
-                "Outputs: " + outputs.size(),
+                "Outputs: " + outputs.map().size(),
                 "outputs",
-                Json.object().with("outputs", PlanJson.outputs(outputs)));
+                Json.object().with("outputs", outputs));
     }
 
     @Override

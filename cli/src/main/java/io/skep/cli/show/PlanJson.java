@@ -157,28 +157,30 @@ public final class PlanJson {
 
     private static Json.Fields outputChanges(Plan plan, Optional<State> prior) {
         Json.Fields fields = Json.object();
-        SortedMap<String, Value> before = prior.map(State::outputs).orElseGet(TreeMap::new);
-        SameOutput same = new SameOutput(plan.lineage());
-        plan.outputs().forEach((name, after) -> {
-            Value old = before.getOrDefault(name, Value.NOTHING);
-            String action = same.same(old, after) ? "no-op" : old instanceof Value.Nothing ? "create" : "update";
-            fields.with(name, outputChange(action, old, after));
-        });
-        before.forEach((name, old) -> {
-            if (!plan.outputs().containsKey(name)) {
-                fields.with(name, outputChange("delete", old, Value.NOTHING));
-            }
-        });
+        OutputChange.of(plan, prior.map(State::outputs).orElseGet(TreeMap::new))
+                .forEach(change -> fields.with(change.name(), outputChange(change)));
         return fields;
     }
 
-    private static Json.Fields outputChange(String action, Value before, Value after) {
+    /** What becomes of each output, as the stream of lines tells it. */
+    static Json.Fields outputActions(Plan plan, SortedMap<String, Value> known) {
+        Json.Fields fields = Json.object();
+        OutputChange.of(plan, known)
+                .forEach(change -> fields.with(
+                        change.name(),
+                        Json.object()
+                                .with("sensitive", hides(change.before()) || hides(change.after()))
+                                .with("action", change.action().replace("no-op", "noop"))));
+        return fields;
+    }
+
+    private static Json.Fields outputChange(OutputChange change) {
         return Json.object()
-                .with("actions", List.of(action))
-                .with("before", JsonValue.known(before))
-                .with("after", JsonValue.known(after))
-                .with("after_unknown", JsonValue.unknown(after))
-                .with("before_sensitive", JsonValue.sensitive(before))
-                .with("after_sensitive", JsonValue.sensitive(after));
+                .with("actions", List.of(change.action()))
+                .with("before", JsonValue.known(change.before()))
+                .with("after", JsonValue.known(change.after()))
+                .with("after_unknown", JsonValue.unknown(change.after()))
+                .with("before_sensitive", JsonValue.sensitive(change.before()))
+                .with("after_sensitive", JsonValue.sensitive(change.after()));
     }
 }

@@ -40,8 +40,12 @@ class JsonLinesTest {
     @Test
     void a_plan_is_drift_then_changes_then_a_summary() {
         Change change = Sample.create("host.w[\"a\"]", Sample.entries());
-        lines.plan(Sample.plan(
-                List.of(new Change.Delete(change.address(), Sample.entries(), "gone")), Sample.outputs(), change));
+        lines.plan(
+                Sample.plan(
+                        List.of(new Change.Delete(change.address(), Sample.entries(), "gone")),
+                        Sample.outputs(),
+                        change),
+                Sample.outputs());
 
         assertThat(bodies())
                 .containsExactly(
