@@ -169,6 +169,27 @@ class SensitiveValuesTest {
     }
 
     @Test
+    void a_program_that_asks_for_a_sensitive_output_gets_no_null_but_the_way_to_it() {
+        here.environment("SKEP_VAR_pw", "hunter2");
+        here.write("main.hcl", """
+                variable "pw" { sensitive = true }
+                output "pw" {
+                  value     = var.pw
+                  sensitive = true
+                }
+                """);
+        here.type("apply", "-auto-approve");
+
+        for (String form : List.of("-raw", "-json")) {
+            Left left = here.type("output", form, "pw");
+            assertThat(left.exit()).isEqualTo(1);
+            assertThat(left.out()).isEmpty();
+            assertThat(left.err()).contains("skep console", "nonsensitive(");
+        }
+        assertThat(here.type("output", "pw").out()).isEqualTo("(sensitive value)\n");
+    }
+
+    @Test
     void a_diagnostic_never_quotes_a_file_of_values() {
         here.write("skep.skepvars", "pw = \"hunter2\"\nports = [\"hunter3\"]\n");
         here.write("main.hcl", """

@@ -61,13 +61,18 @@ public final class OutputCommand implements Callable<Integer> {
     }
 
     private void print(String wanted, Value value) {
+        if ((raw || json) && value instanceof Value.Masked) {
+            throw new UserError(
+                    "The output \"" + wanted + "\" is sensitive, and no secret is stored. To have it computed,"
+                            + " type skep console and there: nonsensitive(VALUE), with the value as the output block has it.");
+        }
         if (raw) {
             skep.around()
                     .out()
                     .print(Values.textOf(new Entries(new TreeMap<>()).with(wanted, value), wanted)
                             .orElseThrow(() ->
-                                    new UserError("The output \"" + wanted + "\" is no text, number or truth value,"
-                                            + " or it is sensitive and stored nowhere. For a list or map, type: skep output -json "
+                                    new UserError("The output \"" + wanted + "\" is no text, number or truth value."
+                                            + " For a list or map, type: skep output -json "
                                             + wanted)));
             skep.around().out().flush();
         } else {
