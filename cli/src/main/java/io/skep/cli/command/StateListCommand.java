@@ -22,7 +22,8 @@ public final class StateListCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "ADDRESS",
-            description = "Only these: a kind, kind.name for all its instances, or one address.")
+            description =
+                    "Only these: a kind, kind.name for all its instances, module.name for all in it, or one address.")
     private final List<String> wanted = new ArrayList<>();
 
     @Override
@@ -41,6 +42,7 @@ public final class StateListCommand implements Callable<Integer> {
                 || wanted.stream()
                         .anyMatch(each -> each.equals(address.toString())
                                 || each.equals(address.kind())
+                                || address.isBelow(each)
                                 || each.equals(address.block().toString()));
     }
 }

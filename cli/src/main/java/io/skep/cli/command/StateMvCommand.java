@@ -52,11 +52,9 @@ public final class StateMvCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** A module's path reads as an address of the kind {@code module}. */
     private Moving moving(Address old, Address now, State state) {
-        boolean module = old.kind().equals("module") && now.kind().equals("module");
-        return module
-                ? Moving.ofModule(from, to, state)
+        return old.isModule() && now.isModule()
+                ? Moving.ofModule(old, now, state)
                 : Moving.of(RecordedAddresses.meantBy(from, state), now, state);
     }
 }

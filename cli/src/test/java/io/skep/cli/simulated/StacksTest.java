@@ -77,6 +77,22 @@ class StacksTest {
     }
 
     @Test
+    void a_stack_is_let_go_of_by_its_parts_and_never_destroyed_by_asking_for_the_whole() throws IOException {
+        write("compose.yaml", ONE);
+        here.type("apply", "-auto-approve");
+        String keep = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
+
+        write("main.hcl", HOSTS + keep.formatted("stack.shop"));
+        Left whole = here.type("apply", "-auto-approve");
+        write("main.hcl", HOSTS + keep.formatted("service.shop_web") + keep.formatted("network.shop_front"));
+        Left parts = here.type("plan");
+
+        assertThat(whole.exit()).isEqualTo(1);
+        assertThat(whole.err()).contains("Nothing to let go of");
+        assertThat(parts.out()).contains("service.shop_web will be removed from the state", "0 to destroy");
+    }
+
+    @Test
     void a_stack_that_leaves_the_topology_goes_as_a_whole() throws IOException {
         write("compose.yaml", BOTH);
         here.type("apply", "-auto-approve");

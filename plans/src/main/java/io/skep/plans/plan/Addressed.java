@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the resources that a user names: an address, a block for all its instances, either with {@code *} for any text. */
+/** Finds the resources that a user names: an address or a block for all its instances, either with {@code *} for any text; a module for all in it. */
 final class Addressed {
 
     private Addressed() {}
@@ -23,7 +23,7 @@ final class Addressed {
             Pattern pattern = pattern(text);
             boolean any = false;
             for (Address address : all) {
-                if (matches(pattern, address)) {
+                if (matches(pattern, address) || address.isBelow(text)) {
                     found.add(address);
                     any = true;
                 }

@@ -281,11 +281,9 @@ final class Changes {
 
     private Change unwanted(Address address, Recorded recorded) {
         Optional<Directions.Removal> removal = situation.directions().removals().stream()
-                .filter(each -> each.from().equals(address) || each.from().equals(address.block()))
+                .filter(each -> !each.destroy() && each.from().covers(address))
                 .findFirst();
-        if (removal.isPresent()
-                && !removal.get().destroy()
-                && !situation.options().destroy()) {
+        if (removal.isPresent() && !situation.options().destroy()) {
             return new Change.Forget(
                     address, "a removed block says so, at " + removal.get().place());
         }

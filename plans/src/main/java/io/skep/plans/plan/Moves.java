@@ -11,6 +11,7 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.topology.Directions.Move;
 import io.skep.plans.topology.Topology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,12 +39,20 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
         private final State state;
         private final Types types;
         private final Map<Address, Move> bySource = new HashMap<>();
+        /** The one that names the least first. */
+        private final List<Move> ofModules;
+
         private final List<Diagnostic> problems = new ArrayList<>();
 
         Reckoning(Topology topology, State state, Types types) {
             this.topology = topology;
             this.state = state;
             this.types = types;
+            this.ofModules = topology.directions().moves().stream()
+                    .filter(move -> move.from().isModule())
+                    .sorted(Comparator.comparingInt(
+                            move -> -move.from().toString().length()))
+                    .toList();
         }
 
         Moves moves() {
@@ -114,6 +123,10 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
         }
 
         private boolean stillWanted(Move move) {
+            if (move.from().isModule()) {
+                return topology.resources().keySet().stream()
+                        .anyMatch(each -> each.moved(move.from(), move.to()).isPresent());
+            }
             boolean within = move.to().block().equals(move.from().block());
             return topology.resources().keySet().stream()
                     .anyMatch(each -> each.equals(move.from())
@@ -127,7 +140,8 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
         private Address goal(Address start) {
             Set<Address> way = new LinkedHashSet<>();
             Address at = start;
-            while (way.add(at)) {
+            // Modules that are moved into each other make addresses ever longer, and none comes again.
+            while (way.add(at) && way.size() <= 2 * bySource.size() + 1) {
                 Optional<Address> next = next(at);
                 if (next.isEmpty()) {
                     return at;
@@ -146,7 +160,9 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
             }
             Move whole = bySource.get(at.block());
             return whole == null || whole.to().key().isPresent()
-                    ? Optional.empty()
+                    ? ofModules.stream()
+                            .flatMap(move -> at.moved(move.from(), move.to()).stream())
+                            .findFirst()
                     : Optional.of(whole.to().keyed(at.key()));
         }
 

@@ -174,7 +174,7 @@ public final class Planner {
         return imported;
     }
 
-    private static List<Diagnostic> contradictions(Topology topology, PlanOptions options) {
+    private List<Diagnostic> contradictions(Topology topology, PlanOptions options) {
         List<Diagnostic> problems = new ArrayList<>();
         if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.USUAL) {
             problems.add(Diagnostic.error(
@@ -185,14 +185,25 @@ public final class Planner {
                     "Refresh only, and no refresh",
                     "-refresh-only is about what is seen, and -refresh=false looks at nothing."));
         }
+        options.replaces().stream()
+                .filter(text -> topology.resources().keySet().stream().anyMatch(each -> each.isBelow(text)))
+                .forEach(module -> problems.add(Diagnostic.error(
+                                "Replace a whole module", "-replace takes resources, and " + module + " is a module.")
+                        .withHint("Name what is to be made anew; " + module + ".* is all of it.")));
         topology.directions().removals().stream()
-                .filter(each -> topology.resources().keySet().stream()
-                        .anyMatch(wanted ->
-                                wanted.equals(each.from()) || wanted.block().equals(each.from())))
+                .filter(each -> topology.resources().keySet().stream().anyMatch(each.from()::covers))
                 .forEach(each -> problems.add(Diagnostic.error(
                                 "Removed and still asked for",
                                 each.from() + " is removed (" + each.place() + "), but the topology still asks for it.")
                         .withHint("Take its block out, or the removed block.")));
+        topology.directions().removals().stream()
+                .filter(each -> !each.destroy() && !each.from().isModule())
+                .filter(each -> types.find(each.from().kind()).isEmpty())
+                .forEach(each -> problems.add(Diagnostic.error(
+                                "Nothing to let go of",
+                                each.from() + " (" + each.place()
+                                        + ") is no resource; what it stands for would be destroyed all the same.")
+                        .withHint("Write a removed block for each of its parts; skep state list shows them.")));
         topology.directions().imports().forEach((address, each) -> {
             if (!topology.resources().containsKey(address)) {
                 problems.add(Diagnostic.error(

@@ -1,9 +1,12 @@
 package io.skep.plans.resource;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The only way to refer to a resource anywhere: {@code kind.name}, {@code kind.name["key"]} for an instance of
@@ -49,7 +52,45 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     /** Whether it stands in a module, at whatever depth; a path without a key means all instances. */
     public boolean isBelow(String path) {
-        return module.equals(path) || module.startsWith(path + ".") || module.startsWith(path + "[");
+        return path.startsWith("module.")
+                && (module.equals(path) || module.startsWith(path + ".") || module.startsWith(path + "["));
+    }
+
+    /** Whether it is that of a module, {@code module.shop["a"]}, which reads like that of a resource of such a kind. */
+    public boolean isModule() {
+        return kind.equals("module");
+    }
+
+    /** Whether naming this names the other: it is the same or stands in this module. Where this has no key, at whatever level, any will do. */
+    public boolean covers(Address other) {
+        List<Address> levels = levels();
+        List<Address> others = other.levels();
+        return levels.size() <= others.size()
+                && IntStream.range(0, levels.size())
+                        .allMatch(level -> levels.get(level).equals(others.get(level))
+                                || levels.get(level).equals(others.get(level).block()));
+    }
+
+    /** The modules it stands in from the outermost on, then itself; each without the path before it. */
+    private List<Address> levels() {
+        Stream<Address> modules = MODULE.matcher(module)
+                .results()
+                .map(part -> of("module", part.group(1)).keyed(Optional.ofNullable(part.group(2))));
+        return Stream.concat(modules, Stream.of(in(""))).toList();
+    }
+
+    /**
+     * Where it is once one module has become another. Without keys on both sides all instances keep theirs.
+     *
+     * @return empty where it is not in the first, or is in one of several instances that cannot all become the one
+     */
+    public Optional<Address> moved(Address fromModule, Address toModule) {
+        String from = fromModule.toString();
+        if (!isBelow(from)) {
+            return Optional.empty();
+        }
+        String rest = module.substring(from.length());
+        return rest.startsWith("[") && toModule.key.isPresent() ? Optional.empty() : Optional.of(in(toModule + rest));
     }
 
     /** The same in a module. */

@@ -51,13 +51,19 @@ public record Moving(SortedMap<Address, Address> moves, State state) {
      * Moves everything recorded in a module, or in all instances of one.
      *
      * @param from the module's path, {@code module.shop} or {@code module.shop["a"]}
-     * @throws UserError where nothing is recorded in it or something is recorded under a new address already
+     * @throws UserError where nothing is recorded in it, instances would become one, or something is recorded under a new address already
      */
-    public static Moving ofModule(String from, String to, State state) {
+    public static Moving ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address old : state.resources().keySet()) {
-            if (old.isBelow(from)) {
-                moves.put(old, old.in(to + old.module().substring(from.length())));
+            if (old.isBelow(from.toString())) {
+                moves.put(
+                        old,
+                        old.moved(from, to)
+                                .orElseThrow(
+                                        () -> new UserError(
+                                                "The instances of " + from + " cannot all become " + to
+                                                        + ". Name one of them, or leave the brackets out, and each keeps its key. Nothing was changed.")));
             }
         }
         if (moves.isEmpty()) {

@@ -42,6 +42,31 @@ final class AddressReading {
         this.evaluation = evaluation;
     }
 
+    /** Whether an expression is the path of a module and no more: {@code module.shop["a"].module.db}. */
+    boolean isModule(Expression written) {
+        Expression at = parsed(written);
+        if (!((at instanceof GetIndex index ? index.source() : at) instanceof GetAttribute name)) {
+            return false;
+        }
+        return name.source() instanceof Variable root
+                ? root.name().equals("module")
+                : name.source() instanceof GetAttribute word && word.name().equals("module") && isModule(word.source());
+    }
+
+    /** The address of what {@link #isModule} is true of; empty where a key is wrong, which is then reported. */
+    Optional<Address> moduleAt(Expression written, Scope scope) {
+        Expression at = parsed(written);
+        if (at instanceof GetIndex index) {
+            return moduleAt(index.source(), scope)
+                    .flatMap(module -> key(index.key(), scope).map(key -> module.keyed(Optional.of(key))));
+        }
+        GetAttribute name = (GetAttribute) at;
+        Optional<String> around = name.source() instanceof GetAttribute word
+                ? moduleAt(word.source(), scope).map(Address::toString)
+                : Optional.of(place.path());
+        return around.map(Address.of("module", name.name())::in);
+    }
+
     /** What an expression names; empty where it names nothing, which is then reported. */
     Optional<Named> read(Expression written, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();

@@ -38,7 +38,7 @@ public record Directions(
         outputs = List.copyOf(outputs);
     }
 
-    /** {@code moved}: what was recorded under one address goes on under another. */
+    /** {@code moved}: what was recorded under one address, or in one module, goes on under another. */
     public record Move(Address from, Address to, String place) {}
 
     /** {@code removed}: something is asked for no longer; {@code destroy} tells whether it is removed or left as it is. */

@@ -7,6 +7,7 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.syntax.Attribute;
 import io.skep.plans.text.syntax.Block;
+import io.skep.plans.text.syntax.Expression;
 import io.skep.plans.text.syntax.Literal;
 import io.skep.plans.text.value.Convert;
 import io.skep.plans.text.value.Value;
@@ -86,6 +87,10 @@ final class DirectionsReading {
 
     private void moved(Block block) {
         AllowedNames.check(block, Set.of("from", "to"), Set.of(), evaluation);
+        if (namesModule(block, "from") || namesModule(block, "to")) {
+            movedModule(block);
+            return;
+        }
         Optional<Named> from = address(block, "from", scope);
         Optional<Named> to = address(block, "to", scope);
         if (from.isEmpty() || to.isEmpty()) {
@@ -108,6 +113,35 @@ final class DirectionsReading {
         }
     }
 
+    private void movedModule(Block block) {
+        Optional<Address> from = module(block, "from");
+        Optional<Address> to = module(block, "to");
+        if (from.isEmpty() || to.isEmpty()) {
+            return;
+        }
+        if (from.equals(to) || to.get().isBelow(from.get().toString())) {
+            wrong("It moves " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
+        } else {
+            gathered.moves.add(new Move(from.get(), to.get(), block.header().toString()));
+        }
+    }
+
+    private boolean namesModule(Block block, String name) {
+        return block.body()
+                .attribute(name)
+                .filter(each -> addresses.isModule(each.expression()))
+                .isPresent();
+    }
+
+    private Optional<Address> module(Block block, String name) {
+        Optional<Expression> written = attribute(block, name).map(Attribute::expression);
+        if (written.isPresent() && !addresses.isModule(written.get())) {
+            wrong("A module can become another module only; \"" + name + "\" names none.", block);
+            return Optional.empty();
+        }
+        return written.flatMap(each -> addresses.moduleAt(each, scope));
+    }
+
     private void removed(Block block) {
         AllowedNames.check(block, Set.of("from"), Set.of(LifecycleReading.WORD), evaluation);
         boolean destroy = true;
@@ -120,14 +154,18 @@ final class DirectionsReading {
                 wrong("\"destroy\" must be true or false.", lifecycle);
             }
         }
-        boolean destroyed = destroy;
-        address(block, "from", scope)
-                .ifPresent(from -> from.type()
-                        .kinds()
-                        .forEach(kind -> gathered.removals.add(new Removal(
-                                from.address().as(kind),
-                                destroyed,
-                                block.header().toString()))));
+        for (Address gone : removedBy(block)) {
+            gathered.removals.add(new Removal(gone, destroy, block.header().toString()));
+        }
+    }
+
+    private List<Address> removedBy(Block block) {
+        if (namesModule(block, "from")) {
+            return module(block, "from").stream().toList();
+        }
+        return address(block, "from", scope).stream()
+                .flatMap(from -> from.type().kinds().stream().map(from.address()::as))
+                .toList();
     }
 
     private void imported(Block block) {

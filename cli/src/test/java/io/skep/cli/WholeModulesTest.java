@@ -1,0 +1,164 @@
+package io.skep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Playground.Left;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A module's path names all that stands in it: in options, in {@code moved} and {@code removed}, in the commands of the state. */
+class WholeModulesTest {
+    private Playground here;
+
+    @BeforeEach
+    void a_module_with_two_things(@TempDir Path folder) throws IOException {
+        here = new Playground(folder);
+        Files.createDirectories(folder.resolve("pair"));
+        here.write("pair/main.hcl", """
+                variable "name" {}
+                thing "a" { name = "${var.name}-a" }
+                thing "b" {
+                  name = "${var.name}-b"
+                  from = thing.a.id
+                }
+                """);
+    }
+
+    private static String single(String label, String name) {
+        return "module \"%s\" {\n  source = \"./pair\"\n  name = \"%s\"\n}\n".formatted(label, name);
+    }
+
+    private static String counted(String label, int count) {
+        return "module \"%s\" {\n  source = \"./pair\"\n  count = %d\n  name = \"n${count.index}\"\n}\n"
+                .formatted(label, count);
+    }
+
+    private static String moved(String from, String to) {
+        return "moved {\n  from = %s\n  to = %s\n}\n".formatted(from, to);
+    }
+
+    private Left applied(String topology) {
+        here.write("main.hcl", topology);
+        return here.type("apply", "-auto-approve");
+    }
+
+    private List<String> recorded(String address) {
+        return here.type("state", "list", address).out().lines().toList();
+    }
+
+    private void touchesNothing(String topology) {
+        int acts = here.fleet.acts().size();
+        Left left = applied(topology);
+        assertThat(left.exit()).as(left.err()).isZero();
+        assertThat(here.fleet.acts()).hasSize(acts);
+        assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
+    }
+
+    @Test
+    void options_take_a_module_or_one_of_its_instances_and_none_that_only_begins_alike() {
+        here.write("main.hcl", counted("x", 2) + single("xy", "other"));
+
+        assertThat(here.type("plan", "-target=module.x").out())
+                .contains("4 to add")
+                .doesNotContain("module.xy");
+        assertThat(here.type("plan", "-target=module.x[1]").out()).contains("2 to add", "module.x[1].thing.b");
+        assertThat(here.type("plan", "-exclude=module.x").out()).contains("2 to add", "module.xy.thing.b");
+        assertThat(here.type("plan", "-target=module.z").err()).contains("Unknown target");
+        assertThat(here.type("plan", "-target=module").err()).contains("Unknown target");
+        assertThat(here.type("plan", "-replace=module.x").err()).contains("Replace a whole module");
+    }
+
+    @Test
+    void no_address_at_all_names_nothing() {
+        applied("thing \"top\" {}");
+
+        assertThat(here.type("state", "rm", "").exit()).isEqualTo(1);
+        assertThat(recorded("thing")).containsExactly("thing.top");
+    }
+
+    @Test
+    void the_instances_of_a_renamed_module_keep_their_keys() {
+        applied(counted("x", 2));
+
+        touchesNothing(counted("y", 2) + moved("module.x", "module.y"));
+
+        assertThat(recorded("module.y[1]")).containsExactly("module.y[1].thing.a", "module.y[1].thing.b");
+        assertThat(recorded("module.y")).hasSize(4);
+    }
+
+    @Test
+    void a_module_becomes_an_instance_of_itself_and_one_becomes_a_module_again() {
+        applied(single("x", "n0"));
+
+        touchesNothing(counted("x", 1) + moved("module.x", "module.x[0]"));
+        assertThat(recorded("module.x")).containsExactly("module.x[0].thing.a", "module.x[0].thing.b");
+
+        touchesNothing(single("y", "n0") + moved("module.x[0]", "module.y"));
+        assertThat(recorded("thing")).containsExactly("module.y.thing.a", "module.y.thing.b");
+    }
+
+    @Test
+    void a_module_goes_into_another_where_a_move_of_its_own_follows() throws IOException {
+        applied(single("x", "n0"));
+        Files.createDirectories(here.file("outer"));
+        here.write("outer/main.hcl", single("new", "n0").replace("./", "../") + moved("module.old", "module.new"));
+
+        touchesNothing("module \"outer\" { source = \"./outer\" }\n" + moved("module.x", "module.outer.module.old"));
+
+        assertThat(recorded("module.outer.module.new")).hasSize(2);
+    }
+
+    @Test
+    void a_module_is_let_go_of() {
+        applied(counted("x", 2) + single("xy", "other"));
+        String removed = "removed {\n  from = module.x\n  lifecycle { destroy = false }\n}\n";
+        assertThat(applied(counted("x", 2) + removed).err()).contains("Removed and still asked for");
+
+        touchesNothing(single("xy", "other") + removed);
+
+        assertThat(recorded("thing")).containsExactly("module.xy.thing.a", "module.xy.thing.b");
+    }
+
+    @Test
+    void what_is_let_go_of_without_keys_is_so_in_all_instances_whatever_another_block_says() throws IOException {
+        Files.createDirectories(here.file("outer"));
+        here.write(
+                "outer/main.hcl",
+                "variable \"name\" {}\n" + single("inner", "${var.name}").replace("./", "../"));
+        applied(counted("x", 2).replace("./pair", "./outer") + counted("y", 2).replace("\"n$", "\"m$"));
+        String keep = "removed {\n  from = %s\n  lifecycle { destroy = false }\n}\n";
+
+        Left left = applied("removed { from = module.y }\n" + keep.formatted("module.x.module.inner")
+                + keep.formatted("module.y.thing.a"));
+
+        assertThat(left.exit()).as(left.err()).isZero();
+        assertThat(here.fleet.things()).hasSize(6);
+        assertThat(here.fleet.things().toString()).doesNotContain("m0-b", "m1-b");
+    }
+
+    @Test
+    void instances_cannot_all_be_recorded_as_one() {
+        applied(counted("x", 2));
+
+        assertThat(here.type("state", "mv", "module.x", "module.y[0]").err()).contains("cannot all become module.y[0]");
+        assertThat(recorded("module.x")).hasSize(4);
+    }
+
+    @Test
+    void moves_of_modules_that_cannot_be_are_refused() {
+        applied(single("x", "n0"));
+
+        assertThat(applied(single("x", "n0") + moved("module.x", "module.y")).err())
+                .contains("Moved and still asked for");
+        assertThat(applied(moved("module.x", "thing.a")).err()).contains("can become another module only");
+        assertThat(applied(moved("module.x", "module.x.module.y")).err()).contains("into itself");
+        assertThat(applied(moved("module.x", "module.y.module.a") + moved("module.y", "module.x.module.b"))
+                        .err())
+                .contains("Moved in a circle");
+    }
+}
