@@ -48,6 +48,7 @@ public final class BodyFromObject {
             } else if (!attribute.name().equals(COMMENT)) {
                 Range first = seen.putIfAbsent(attribute.name(), attribute.nameRange());
                 if (first == null) {
+                    Entries.refuseDuplicates(attribute.expression(), diagnostics);
                     attributes.add(attribute);
                 } else {
                     diagnostics.error(

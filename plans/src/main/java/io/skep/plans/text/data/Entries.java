@@ -43,6 +43,19 @@ final class Entries {
         return new ObjectConstructor(entries, range);
     }
 
+    /** Reports the keys that stand twice anywhere in a value. */
+    static void refuseDuplicates(Expression value, Diagnostics diagnostics) {
+        if (value instanceof ObjectConstructor object) {
+            Entries entries = new Entries(diagnostics);
+            for (ObjectEntry entry : object.entries()) {
+                entries.add(entry.key(), entry.value());
+                refuseDuplicates(entry.value(), diagnostics);
+            }
+        } else if (value instanceof TupleConstructor list) {
+            list.items().forEach(item -> refuseDuplicates(item, diagnostics));
+        }
+    }
+
     /** A document's outermost mapping, or list of mappings, as attributes. */
     static Body body(Expression root, Range whole, Diagnostics diagnostics) {
         List<Attribute> attributes = new ArrayList<>();

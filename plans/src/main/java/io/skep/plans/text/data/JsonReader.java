@@ -8,6 +8,8 @@ import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
 import io.skep.plans.text.syntax.Expression;
 import io.skep.plans.text.syntax.Literal;
+import io.skep.plans.text.syntax.ObjectConstructor;
+import io.skep.plans.text.syntax.ObjectEntry;
 import io.skep.plans.text.syntax.TupleConstructor;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -19,7 +21,10 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads JSON (RFC 8259) with places. Reports at most one syntax error, but every duplicate key and wrong template. */
+/**
+ * Reads JSON (RFC 8259) with places. Reports at most one syntax error, but every wrong template. Keys that stand twice are kept: HCL's JSON
+ * syntax allows them for blocks, and only {@link BodyFromObject} knows which those are.
+ */
 final class JsonReader {
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -79,13 +84,14 @@ final class JsonReader {
 
     private Expression object() {
         int start = tokenStart();
-        Entries entries = new Entries(diagnostics);
+        List<ObjectEntry> entries = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             Expression key = string();
             parser.nextToken();
-            entries.add(key, value());
+            Expression value = value();
+            entries.add(new ObjectEntry(key, value, key.range().to(value.range())));
         }
-        return entries.object(source.range(start, tokenStart() + 1));
+        return new ObjectConstructor(entries, source.range(start, tokenStart() + 1));
     }
 
     private Expression array() {

@@ -88,6 +88,16 @@ class BodyFromObjectTest {
     }
 
     @Test
+    void in_json_the_word_for_blocks_and_the_comment_may_stand_again() {
+        String json = """
+                {"//": "one", "host": {"b": {}}, "swarm": {}, "//": "two", "host": {"a": {}}}
+                """;
+
+        assertThat(Shown.of(Data.read("t.json", json)))
+                .isEqualTo(Shown.of(Data.read("t.hcl", "host \"b\" {}\nswarm {}\nhost \"a\" {}\n")));
+    }
+
+    @Test
     void an_attribute_in_two_bodies_of_a_list_is_set_twice() {
         assertThat(Data.problems("t.json", "[{\"a\": 1},\n {\"a\": 2}]"))
                 .extracting(Data::brief)
