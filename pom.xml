@@ -42,6 +42,7 @@
     <tests.forks>1</tests.forks>
     <!-- Most tests are over before the second compiler pays; ./dev soak lets it work. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <tests.heap/>
 
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -477,7 +478,7 @@
           <!-- In the last module those that wait for hosts come first, and the others fill the time at the end. -->
           <runOrder>alphabetical</runOrder>
           <!-- Testcontainers reaches the engine's socket by native code. -->
-          <argLine>-XX:+UseSerialGC ${tests.compiler} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>-XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
             <skep.runs.usual>${tests.random.runs}</skep.runs.usual>

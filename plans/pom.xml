@@ -12,6 +12,11 @@
   <name>skep plans</name>
   <description>Files, values, differences, order, journal and state.</description>
 
+  <properties>
+    <!-- Small, so that hostile input which takes much memory fails its test. -->
+    <tests.heap>-Xmx400m -Xmn100m</tests.heap>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.re2j</groupId>

@@ -20,16 +20,20 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Files that were changed by chance. Each gives what it gave before or is refused with a message; where the checksum was made to fit
- * afterwards it may give anything that can be written down again, or is refused.
+ * afterwards it may give anything that can be written down again, or is refused. The limit of time is there so that a hang fails.
  */
 @Tag("soak")
+@Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
 class DamagedFilesTest {
     private static final int SMALL_FILES = Soak.size(8_500, 425_000);
     private static final int PLANS = Soak.size(3_000, 150_000);

@@ -13,6 +13,7 @@ import io.skep.plans.text.eval.Evaluator;
 import io.skep.plans.text.eval.ExpressionText;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
+import io.skep.plans.text.jackson.HclMapper;
 import io.skep.plans.text.syntax.Block;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.value.Value;
@@ -24,16 +25,21 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JacksonException;
 
 /**
  * Whatever a file says, reading and evaluating it ends, in diagnostics at worst. {@code ./dev soak} tries a million
- * inputs; a failure names the number of the input, which makes it again.
+ * inputs; a failure names the number of the input, which makes it again. The limits of time are there so that a hang fails; that of memory is the build's.
  */
 @Tag("soak")
+@Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class HostileInputTest {
 
     private static final BlockShapes SHAPES = BlockShapes.of(Map.of(
@@ -43,6 +49,7 @@ class HostileInputTest {
             BlockShape.labels(0)));
     private static final Functions FUNCTIONS =
             Functions.in(Corpus.files(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
+    private static final HclMapper MAPPER = new HclMapper();
     private static final Value.Source NOWHERE = new Value.Source("later", Entries.NONE);
     private static final Scope SCOPE = Scope.ofValues(Map.of(
             "later",
@@ -55,6 +62,14 @@ class HostileInputTest {
             Entries.of(Map.of("a", Values.number(1), "b", Values.text("text"), "x", Entries.NONE))));
 
     @Test
+    void the_heap_is_small_enough_for_a_bomb_to_burst_it() {
+        assertThat(Runtime.getRuntime().maxMemory())
+                .as("the build runs these tests with -Xmx400m; give your JVM the same")
+                .isLessThanOrEqualTo(400L << 20);
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
     void no_input_gives_anything_but_values_and_diagnostics() {
         int inputs = Soak.size(20_000, 1_000_000);
         List<String> functions = List.copyOf(new Evaluator(FUNCTIONS).functionNames());
@@ -163,6 +178,17 @@ class HostileInputTest {
         for (Diagnostic problem : problems.list()) {
             assertThat(problem.summary()).isNotBlank();
             assertThat(problem.subject()).isPresent();
+        }
+        if (name.endsWith(".hcl")) {
+            mapped(text);
+        }
+    }
+
+    private static void mapped(String text) {
+        try {
+            assertThat(MAPPER.readTree(text)).isNotNull();
+        } catch (JacksonException refused) {
+            assertThat(refused.getOriginalMessage()).isNotBlank();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Asks the {@code terraform} on the PATH, and compares what it says with the record that {@link ConsoleTest} goes by. Where
- * there is none, or another version, the test says on its output that the record alone was used: it claims no more.
+ * there is none, or another version, the test says so on its output and counts as skipped: it claims no more.
  */
 class TerraformTest {
 
@@ -39,9 +40,7 @@ class TerraformTest {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.same("console.txt"));
         all.addAll(Corpus.different("differences.txt"));
         assertThat(all).isNotEmpty();
-        if (!asked(all.size() + " expressions")) {
-            return;
-        }
+        assumeTerraform(all.size() + " expressions");
         copyFiles();
         List<Corpus.Entry> plain = all.stream()
                 .filter(entry -> !entry.terraform().equals(Corpus.STATIC) && !alone(entry.terraform()))
@@ -64,9 +63,7 @@ class TerraformTest {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.same("files.txt"));
         all.addAll(Corpus.different("files-differences.txt"));
         assertThat(all).isNotEmpty();
-        if (!asked(all.size() + " files")) {
-            return;
-        }
+        assumeTerraform(all.size() + " files");
         for (int number = 0; number < all.size(); number++) {
             String text = all.get(number).expression().replace('¶', '\n');
             Files.writeString(folder.resolve("f%04d.tf".formatted(number)), text);
@@ -110,14 +107,14 @@ class TerraformTest {
         return terraform(expression + "\n", "console").strip();
     }
 
-    private boolean asked(String what) throws Exception {
+    private void assumeTerraform(String what) throws Exception {
         boolean there = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(path -> Files.isExecutable(Path.of(path, "terraform")));
         String version = there ? terraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
         boolean right = version.startsWith(VERSION);
         System.out.println("TerraformTest: " + what
                 + (right ? " compared with " : " NOT compared with Terraform, only with the record of it: ") + version);
-        return right;
+        assumeTrue(right, "put " + VERSION + "x on the PATH to have the record compared with it");
     }
 
     private String terraform(String input, String... words) throws Exception {

@@ -13,6 +13,7 @@ import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
 import io.skep.plans.state.StateStore;
+import io.skep.plans.state.form.StateTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,9 +125,12 @@ class KilledApplyTest {
             torn += store.remarks().size();
             assertThat(state.serial()).as("kill %d", kill).isGreaterThan(before).isGreaterThanOrEqualTo(tally.first());
             assertThat(lineage).isIn("", state.lineage());
-            long kept = Files.readString(folder.resolve(".skep/state/journal-" + tally.first() + ".jsonl"))
+            byte[] journal = Files.readAllBytes(folder.resolve(".skep/state/journal-" + tally.first() + ".jsonl"));
+            long kept = new StateTexts(Bench.TYPES)
+                    .journal("")
+                    .read(journal, "it")
                     .lines()
-                    .count();
+                    .size();
             assertThat(kept)
                     .as("kill %d: entries that were said to be durable", kill)
                     .isGreaterThanOrEqualTo(tally.second());
