@@ -5,6 +5,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
 import io.skep.swarm.fake.FakeSwarm;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -17,12 +18,15 @@ import java.util.TreeMap;
  * another leader. {@code fail}: an act fails and was not done. {@code lose}: it was done and the answer is lost. {@code late}: it is done
  * a minute later. {@code cut}: the connection breaks before the act. {@code disk}: from now on the disk is full, until the
  * next reboot. {@code reboot}: the host is away for half a minute, unless that would
- * cost its swarm the majority.
+ * cost its swarm the majority. {@code gone}: the host is destroyed, with the same proviso. {@code skew}: a clock that was right is from now on
+ * ahead or behind, by seconds, minutes or hours.
  */
 final class Faults implements Fate {
 
     private static final Duration LATE = Duration.ofMinutes(1);
     private static final Duration REBOOT = Duration.ofSeconds(30);
+    private static final List<Duration> SKEWS =
+            List.of(Duration.ofSeconds(10), Duration.ofMinutes(10), Duration.ofHours(2));
     private static final Set<String> LOOKS = Set.of("look", "dial", "find");
 
     private final Map<String, Double> rates = new TreeMap<>();
@@ -47,13 +51,7 @@ final class Faults implements Fate {
         if (strikes("late")) {
             pace.pause(LATE);
         }
-        if (strikes("disk") && world.has(place)) {
-            world.fillDisk(place, true);
-        }
-        if (strikes("reboot") && world.spares(place)) {
-            world.fillDisk(place, false);
-            world.reboot(place, REBOOT);
-        }
+        befall(place);
         if (strikes("conflict")) {
             world.touch();
         }
@@ -68,11 +66,37 @@ final class Faults implements Fate {
         }
     }
 
+    /** Nothing else happens to the world between asking and doing: two managers must not each be spared by the other. */
+    private void befall(String place) {
+        synchronized (world) {
+            if (strikes("disk") && world.has(place)) {
+                world.fillDisk(place, true);
+            }
+            if (strikes("reboot") && world.spares(place)) {
+                world.fillDisk(place, false);
+                world.reboot(place, REBOOT);
+            }
+            if (strikes("gone") && world.spares(place)) {
+                world.vanish(place);
+            }
+            if (strikes("skew")
+                    && world.has(place)
+                    && world.engine(place).skew().isZero()) {
+                world.skew(place, someSkew());
+            }
+        }
+    }
+
     @Override
     public void after(String place, String act) throws RemoteException {
         if (strikes("lose")) {
             throw new RemoteException(place + ": the answer was lost (a simulated fault)", true);
         }
+    }
+
+    private synchronized Duration someSkew() {
+        Duration skew = SKEWS.get(random.nextInt(SKEWS.size()));
+        return random.nextBoolean() ? skew : skew.negated();
     }
 
     private synchronized boolean strikes(String fault) {

@@ -6,6 +6,7 @@ import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.simulated.Fate;
+import io.skep.provision.doctor.SimulatedSight;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -103,6 +104,7 @@ final class SimulatedConnection implements Connection {
         return host.computer()
                 .answer(command)
                 .map(world::passed)
+                .map(answer -> SimulatedSight.timed(command, answer, world.clock(host)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
                         "no simulated host knows this command; teach it to SimulatedComputer or SimulatedEngine: "

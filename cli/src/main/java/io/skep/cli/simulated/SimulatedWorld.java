@@ -133,12 +133,8 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
     }
 
     /** A host is destroyed behind skep's back. */
-    public void vanish(String name) throws InterruptedException {
-        try {
-            machines.remove(machine(name).tag());
-        } catch (RemoteException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    public void vanish(String name) {
+        machines.lose(machine(name).tag());
     }
 
     /** A host is not reached for a while and then has started again, its engine too. */
@@ -157,10 +153,11 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
         away.put(host.machine().number(), host);
     }
 
-    /** Every host is reached again, and no disk is full. */
+    /** Every host is reached again, no disk is full, and all clocks are right. */
     public synchronized void mend() {
         hosts.values().forEach(host -> {
             host.fillDisk(false);
+            host.engine().skew(Duration.ZERO);
             host.leave(Instant.MIN, false);
             host.there(pace.now());
         });
@@ -170,6 +167,16 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
     /** From now on a host's disk is full, or is not any more. */
     public void fillDisk(String name, boolean full) {
         host(machine(name)).fillDisk(full);
+    }
+
+    /** From now on a host's clock is so far ahead of the world's; behind where that is negative. */
+    public void skew(String name, Duration skew) {
+        engine(name).skew(skew);
+    }
+
+    /** What a host's clock shows. */
+    Instant clock(SimulatedHost host) {
+        return pace.now().plus(host.engine().skew());
     }
 
     /** From now on a host lets nothing in that other hosts send to try its ports. */

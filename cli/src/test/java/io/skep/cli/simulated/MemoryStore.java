@@ -32,6 +32,7 @@ public final class MemoryStore implements StateStore {
     private Optional<State> read = Optional.empty();
     private Life life = Life.whole();
     private boolean locked;
+    private boolean exclusive = true;
 
     MemoryStore(StoredForm form) {
         this.form = form;
@@ -41,6 +42,11 @@ public final class MemoryStore implements StateStore {
     void enter(Life now) {
         life = now;
         locked = false;
+    }
+
+    /** From now on whoever asks for the lock gets it, as from a store that is at fault. */
+    void breakLocks() {
+        exclusive = false;
     }
 
     boolean locked() {
@@ -108,7 +114,7 @@ public final class MemoryStore implements StateStore {
     @Override
     public Lock lock(String operation, Duration patience) {
         life.write();
-        if (locked) {
+        if (locked && exclusive) {
             throw new Locked("locked");
         }
         locked = true;

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 /**
  * One thing that happens in a scenario, written in one line: {@code apply SHAPE | kill=57 | faults=lose=0.1,seed=3}.
  *
- * @param verb {@code apply}, {@code destroy}, or what the world does: {@code vanish reboot cut leader}
+ * @param verb {@code apply}, {@code destroy}; what a {@link Rival} does: {@code save saved}; or what the world does: {@code vanish reboot cut leader}
  * @param what a shape, or the name of a host
  * @param kill at which event of its life the process is killed; 0 for not at all, below 0 to count only writes of the state
  * @param faults rates and seed, as {@link Faults} reads them; empty for none

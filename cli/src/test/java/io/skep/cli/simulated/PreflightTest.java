@@ -8,6 +8,7 @@ import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,33 @@ class PreflightTest {
                 .contains("for the 3 reasons above. Nothing was changed.", "-skip-preflight");
         assertThat(world.engineRuns("b")).isFalse();
         assertThat(skep.type("plan").out()).contains("node.b", "engine.b");
+    }
+
+    @Test
+    void a_clock_that_is_hours_behind_is_refused_and_would_not_have_joined() throws IOException {
+        world.skew("b", Duration.ofHours(-2));
+        write(WORKER, "");
+
+        Left refused = skep.type("apply", "-auto-approve");
+        Left tried = skep.type("apply", "-auto-approve", "-skip-preflight");
+        world.mend();
+
+        assertThat(refused.exit()).isEqualTo(8);
+        assertThat(refused.err()).contains("b: its clock is 7200 s behind");
+        assertThat(tried.exit()).isEqualTo(6);
+        assertThat(tried.out() + tried.err()).contains("not yet valid");
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+    }
+
+    @Test
+    void a_clock_that_is_minutes_ahead_is_warned_of() throws IOException {
+        world.skew("b", Duration.ofMinutes(10));
+        write(WORKER, "");
+
+        Left left = skep.type("apply", "-auto-approve");
+
+        assertThat(left.exit()).isZero();
+        assertThat(left.out()).contains("b: its clock is 600 s ahead");
     }
 
     @Test

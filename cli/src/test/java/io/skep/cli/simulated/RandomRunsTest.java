@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Random topologies, operations, faults and kills, one seed a run. How many: {@code -Dskep.runs=N}, else what the build says (10,000, or 500
  * with {@code -Dquick}), or 1,000,000 with {@code ./dev soak};
- * a twentieth as many are {@link Crowded} besides. Where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
+ * a twentieth as many are {@link Crowded} besides, and as many {@link Stormy}. Where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
  * the file among the scenarios of the tests to keep it.
  */
 @Tag("soak")
@@ -45,6 +45,11 @@ class RandomRunsTest {
     @Test
     void every_promise_is_kept_where_much_comes_together() throws Exception {
         play(new Series("crowded", Crowded::scenario, Math.ceilDiv(RUNS, 20)));
+    }
+
+    @Test
+    void every_promise_is_kept_in_storms_and_beside_a_second_apply() throws Exception {
+        play(new Series("stormy", Stormy::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}

@@ -80,6 +80,7 @@ public final class Trial implements AutoCloseable {
     private final Path ownFolder;
     private final SimulatedWorld world;
     private final KeyKeeper keeper;
+    private final Rival rival = new Rival();
     private final List<String> said = new ArrayList<>();
     private final List<String> misdeeds = new ArrayList<>();
     private Life life = Life.whole();
@@ -193,6 +194,13 @@ public final class Trial implements AutoCloseable {
             case "drain", "activate", "rebalance" -> {
                 return process(operation, Optional.empty(), this::operated);
             }
+            case "saved" -> {
+                return process(operation, Optional.empty(), (_, _) -> new Planned(rival.takes(), List.of()));
+            }
+            case "save" ->
+                rival.saves(new PlanStory(setting())
+                        .tell(remembered(Shape.of(operation.what())), PlanOptions.USUAL)
+                        .plan());
             case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
             default -> disturb(operation.verb(), operation.what());
         }
@@ -210,7 +218,7 @@ public final class Trial implements AutoCloseable {
     }
 
     /** The world does something to a host, where that is no disaster. */
-    private void disturb(String verb, String host) throws InterruptedException {
+    private void disturb(String verb, String host) {
         if (!world.spares(host)) {
             return;
         }
@@ -408,6 +416,9 @@ public final class Trial implements AutoCloseable {
             }
             life.event();
             faults.before(place, act);
+            if (store.locked() && rival.getsIn(Trial.this::setting)) {
+                misdeeds.add("OneActor: a second apply began before " + act + " on " + place);
+            }
             String verb = act.split(" ", 2)[0];
             if (!verb.equals("look") && !verb.equals("find") && !verb.equals("dial")) {
                 writes++;

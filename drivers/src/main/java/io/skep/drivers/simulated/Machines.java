@@ -153,8 +153,13 @@ public final class Machines {
     /** Removes the machine of a name. */
     public void remove(HostTag tag) throws RemoteException, InterruptedException {
         fate.before(tag.name(), "destroy");
-        removed(tag).ifPresent(gone);
+        lose(tag);
         fate.after(tag.name(), "destroy");
+    }
+
+    /** The machine of a name is destroyed, and by no act of anybody's: nothing befalls that. */
+    public void lose(HostTag tag) {
+        removed(tag).ifPresent(gone);
     }
 
     private synchronized Optional<Machine> removed(HostTag tag) {

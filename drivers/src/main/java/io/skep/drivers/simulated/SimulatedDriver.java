@@ -37,7 +37,7 @@ public final class SimulatedDriver implements Driver, Powered {
     private static final String IMAGE = "debian-12";
     private static final Set<String> IMAGES = Set.of("debian-12", "debian-13", "ubuntu-24.04");
     private static final Set<String> RATES =
-            Set.of("conflict", "cut", "disk", "fail", "late", "leader", "lose", "reboot", "seed");
+            Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
 
     @Override
     public String name() {
@@ -54,7 +54,7 @@ public final class SimulatedDriver implements Driver, Powered {
                         "faults",
                         new Type.MapOf(new Type.Number(false), false),
                         "What goes wrong there, each with its rate from 0 to 1: fail, lose, late, cut, disk, reboot,"
-                                + " conflict, leader; and the seed that decides when."));
+                                + " gone, skew, conflict, leader; and the seed that decides when."));
     }
 
     @Override

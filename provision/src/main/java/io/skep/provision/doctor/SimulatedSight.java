@@ -2,6 +2,7 @@ package io.skep.provision.doctor;
 
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -45,6 +46,13 @@ public final class SimulatedSight {
                     ""));
         }
         return Optional.empty();
+    }
+
+    /** A host's answer with the time that its clock shows, where the command asks for that. */
+    public static Output timed(Command command, Output answer, Instant clock) {
+        return command.line().startsWith(HostLook.COMMAND.line())
+                ? new Output(answer.exit(), "clock " + clock.toEpochMilli() + "\n" + answer.out(), answer.err())
+                : answer;
     }
 
     /** What a host was answered by others, where these addresses are behind firewalls that let nothing in. */

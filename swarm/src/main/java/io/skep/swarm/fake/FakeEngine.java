@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class FakeEngine implements Connection {
     private final Map<String, Output> answers = new ConcurrentHashMap<>();
     private final Map<String, Runnable> happenings = new ConcurrentHashMap<>();
     private volatile boolean silent;
+    private volatile Duration skew = Duration.ZERO;
     private volatile String clusterStore = "";
     private volatile boolean keptCopy;
     private volatile ApiVersion version = ApiVersion.NEWEST;
@@ -84,6 +86,16 @@ public final class FakeEngine implements Connection {
     /** The engine stops and starts again; a manager of an autolocked swarm is locked then. */
     public void restart() {
         member().startAgain();
+    }
+
+    /** How far the clock of its host is ahead; behind where that is negative. */
+    public Duration skew() {
+        return skew;
+    }
+
+    /** From now on the clock of its host is so far ahead. */
+    public void skew(Duration now) {
+        skew = now;
     }
 
     /** Whether it is silent now. */

@@ -3,6 +3,7 @@ package io.skep.swarm.fake;
 import io.skep.swarm.engineapi.Json;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,6 +14,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What one fake engine does with a request: what is its own it answers, what is the swarm's it hands on as a manager. */
 final class FakeRoutes {
+
+    /** By how much a swarm dates its certificates back (SwarmKit's ca/certificates.go). */
+    private static final Duration BACKDATED = Duration.ofHours(1);
 
     private static final String NO_MANAGER =
             "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\""
@@ -130,6 +134,11 @@ final class FakeRoutes {
                     503,
                     "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp "
                             + body.path("RemoteAddrs").path(0).asString("") + ": connect: no route to host\"");
+        }
+        if (found.leaderSkew().minus(engine.skew()).compareTo(BACKDATED) > 0) {
+            return FakeAnswer.refused(
+                    400,
+                    "error while validating Root CA Certificate: x509: certificate has expired or is not yet valid");
         }
         member.advertises(body.path("AdvertiseAddr").asString(engine.address()));
         String role = found.roleOf(body.path("JoinToken").asString(""));

@@ -1,6 +1,7 @@
 package io.skep.swarm.fake;
 
 import io.skep.swarm.engineapi.Json;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -207,6 +208,12 @@ public final class FakeSwarm {
     synchronized boolean leadsTo(FakeEngine engine) {
         raft.observe();
         return raft.leadsTo(engine);
+    }
+
+    /** How far the clock that dates its certificates is ahead. */
+    synchronized Duration leaderSkew() {
+        FakeEngine leader = engines.get(raft.leader());
+        return leader == null ? Duration.ZERO : leader.skew();
     }
 
     synchronized String admit(FakeEngine engine, String role, String availability) {

@@ -112,6 +112,11 @@ final class Raft {
         }
     }
 
+    /** The id of the node that leads; empty where none does. */
+    String leader() {
+        return leader;
+    }
+
     /** Whether a majority of the managers is heard of. */
     boolean hasLeader() {
         int heard = 0;
