@@ -27,6 +27,8 @@ public final class Main {
     static int run(List<String> typed, PrintWriter out, PrintWriter err) {
         // Libraries log to SLF4J; skep tells people itself, so no provider is packed and nobody needs to hear of that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
+        // Else picocli has every jar searched for Groovy.
+        System.setProperty("picocli.disable.closures", "true");
         if (MachineStart.isDockerMachine()) {
             return MachineStart.runDockerMachine(typed, Surroundings.ours(out, err));
         }

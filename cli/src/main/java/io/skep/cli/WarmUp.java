@@ -23,6 +23,19 @@ final class WarmUp {
               swarm { role = "manager" }
             }
 
+            host "worker" {
+              count = 1
+              driver "simulated" {}
+              engine {}
+              swarm { role = "worker" }
+              depends_on = [host.manager]
+            }
+
+            host "bare" {
+              for_each = toset([for number in range(1) : "n${number}"])
+              driver "simulated" {}
+            }
+
             swarm {}
             """;
 

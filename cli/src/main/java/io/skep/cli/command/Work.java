@@ -19,7 +19,6 @@ import io.skep.plans.plan.Planning;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.ResourceType;
 import io.skep.plans.resource.Types;
-import io.skep.plans.state.State;
 import io.skep.plans.state.StateStore;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Severity;
@@ -42,6 +41,7 @@ final class Work implements AutoCloseable {
     private final Connections connections;
     private final WatchedRules rules;
     private boolean policyBroken;
+    private SortedMap<String, Value> knownOutputs = new TreeMap<>();
     private Optional<Keeping> keeping = Optional.empty();
     private Optional<PriceList> prices = Optional.empty();
 
@@ -176,9 +176,9 @@ final class Work implements AutoCloseable {
         return options.lock().takesLock() ? store : new Unlocked(store);
     }
 
-    /** The outputs after the last apply. */
+    /** The outputs after the last apply, as the last plan found them under its lock. */
     SortedMap<String, Value> knownOutputs() {
-        return store().load().map(State::outputs).orElseGet(TreeMap::new);
+        return knownOutputs;
     }
 
     /** Plans; errors are reported, and then there is no plan. */
@@ -190,6 +190,7 @@ final class Work implements AutoCloseable {
     Optional<Plan> plan(Topology topology, Project project, PlanOptions asked) throws InterruptedException {
         Setting setting = setting(project.resolving(), report.screen());
         Planning planning = new PlanStory(setting).tell(topology, asked);
+        knownOutputs = planning.knownOutputs();
         setting.store().remarks().forEach(remark -> report.advice("Warning: " + remark));
         if (planning.plan().isEmpty()) {
             report.diagnostics(planning.diagnostics().list(), project.sources());

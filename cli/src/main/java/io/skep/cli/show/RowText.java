@@ -16,7 +16,10 @@ final class RowText {
 
     /** Writes rows whose sign stands in the given column, counted from 0; without signs, the names stand one further. */
     void write(List<Row> rows, int column) {
-        int width = rows.stream().mapToInt(RowText::nameWidth).max().orElse(0);
+        int width = 0;
+        for (Row row : rows) {
+            width = Math.max(width, nameWidth(row));
+        }
         for (Row row : rows) {
             switch (row) {
                 case Row.Leaf(String sign, String name, String text, boolean replaces) ->
@@ -42,7 +45,7 @@ final class RowText {
     }
 
     private String coloured(String text) {
-        return text.replace(" -> ", " " + paint.yellow("->") + " ");
+        return text.contains(" -> ") ? text.replace(" -> ", " " + paint.yellow("->") + " ") : text;
     }
 
     private String note(boolean replaces) {

@@ -12,18 +12,15 @@ import io.skep.plans.state.State;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Looks at everything that is wanted or recorded, several at once, each after what it needs. Never changes anything. A look that fails in
@@ -85,12 +82,10 @@ public final class Looker {
         private final SortedMap<Address, String> imports;
         private final boolean looks;
         private final boolean pins;
-        private final ConcurrentSkipListMap<Address, Pinned> pinned = new ConcurrentSkipListMap<>();
-        private final ConcurrentSkipListMap<Address, Seen> seen = new ConcurrentSkipListMap<>();
+        private final Map<Address, Pinned> pinned = new ConcurrentHashMap<>();
+        private final Map<Address, Seen> seen = new ConcurrentHashMap<>();
         private final Facts facts = new Facts();
         private final Sight sight;
-        private final Semaphore limit = new Semaphore(setting.parallelism());
-        private final Map<Address, CountDownLatch> ended = new LinkedHashMap<>();
 
         Round(
                 State state,
@@ -116,62 +111,45 @@ public final class Looker {
         Looked look() throws InterruptedException {
             state.resources().forEach((address, recorded) -> facts.learn(address, recorded.outputs()));
             SortedMap<Address, SortedSet<Address>> needs = needs();
-            List<Thread> looks = new ArrayList<>();
-            for (Address address : Needs.order(needs).order()) {
-                List<CountDownLatch> before = needs.getOrDefault(address, new TreeSet<>()).stream()
-                        .filter(ended::containsKey)
-                        .map(ended::get)
-                        .toList();
-                CountDownLatch end = new CountDownLatch(1);
-                ended.put(address, end);
-                if (setting.parallelism() == 1) {
-                    // In one thread and always in the same order: a simulated fleet lives on that.
-                    lookAfter(before, address, end);
-                    if (Thread.interrupted()) {
-                        throw new InterruptedException("the looks were broken off");
-                    }
-                    continue;
-                }
-                looks.add(Thread.ofVirtual().name("look " + address).start(() -> lookAfter(before, address, end)));
+            List<Address> order = Needs.order(needs).order();
+            if (setting.parallelism() == 1) {
+                inTurn(order);
+            } else {
+                new ReadyLooks(order, needs).lookAtAll(setting.parallelism(), this::lookAt);
             }
-            try {
-                for (Thread look : looks) {
-                    look.join();
+            return new Looked(answers(needs.keySet()), facts, new TreeMap<>(pinned));
+        }
+
+        /** In one thread and always in the same order: a simulated fleet lives on that. */
+        private void inTurn(List<Address> order) throws InterruptedException {
+            for (Address address : order) {
+                if (!lookAt(address) || Thread.interrupted()) {
+                    throw new InterruptedException("the looks were broken off");
                 }
-            } catch (InterruptedException stopped) {
-                looks.forEach(Thread::interrupt);
-                throw stopped;
             }
-            answered();
-            return new Looked(new TreeMap<>(seen), facts, new TreeMap<>(pinned));
         }
 
         /** Without an answer, a resource would pass for absent and be made a second time. */
-        private void answered() {
-            ended.keySet().stream()
-                    .filter(each -> !seen.containsKey(each))
-                    .findFirst()
-                    .ifPresent(each -> {
-                        throw new IllegalStateException("the look at " + each + " ended without an answer");
-                    });
+        private SortedMap<Address, Seen> answers(Set<Address> asked) {
+            TreeMap<Address, Seen> answers = new TreeMap<>();
+            for (Address address : asked) {
+                Seen found = seen.get(address);
+                if (found == null) {
+                    throw new IllegalStateException("the look at " + address + " ended without an answer");
+                }
+                answers.put(address, found);
+            }
+            return answers;
         }
 
-        private void lookAfter(List<CountDownLatch> before, Address address, CountDownLatch end) {
+        /** Whether it came to its end. */
+        private boolean lookAt(Address address) {
             try {
-                for (CountDownLatch each : before) {
-                    each.await();
-                }
-                limit.acquire();
-                try {
-                    note(address, timed(address));
-                } finally {
-                    limit.release();
-                }
+                note(address, timed(address));
+                return true;
             } catch (InterruptedException stopped) {
                 note(address, new Seen.Unreachable("the look at it was broken off"));
-                Thread.currentThread().interrupt();
-            } finally {
-                end.countDown();
+                return false;
             }
         }
 
@@ -238,11 +216,15 @@ public final class Looker {
 
         private SortedMap<Address, SortedSet<Address>> needs() {
             TreeMap<Address, SortedSet<Address>> needs = new TreeMap<>();
-            wanted.forEach((address, resource) -> needs.put(address, new TreeSet<>(resource.needs())));
-            state.resources()
-                    .forEach((address, recorded) ->
-                            needs.computeIfAbsent(address, _ -> new TreeSet<>()).addAll(recorded.needs()));
+            wanted.forEach((address, resource) -> needs.put(address, resource.needs()));
+            state.resources().forEach((address, recorded) -> needs.merge(address, recorded.needs(), Round::both));
             return needs;
+        }
+
+        private static SortedSet<Address> both(SortedSet<Address> some, SortedSet<Address> others) {
+            TreeSet<Address> both = new TreeSet<>(some);
+            both.addAll(others);
+            return both;
         }
     }
 }

@@ -93,7 +93,8 @@ public final class Resolution {
 
     private static Value within(Value value, UnaryOperator<Value> each) {
         return switch (value) {
-            case Items(var items) -> new Items(items.stream().map(each).toList());
+            case Items(var items) ->
+                items.isEmpty() ? value : new Items(items.stream().map(each).toList());
             case Entries entries -> mapped(entries, each);
             case Masked _, Secret _, Later _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };

@@ -18,6 +18,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.Directions;
 import io.skep.plans.topology.Topology;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,14 @@ public final class Planner {
                         ? topology.resources()
                         : new TreeMap<>();
         Situation asked = new Situation(
-                wanted, moves.state(), seen, types, new Differ(digests), resolving, options, topology.directions());
+                wanted,
+                moves.state(),
+                new HashMap<>(seen),
+                types,
+                new Differ(digests),
+                resolving,
+                options,
+                topology.directions());
         Needs needs = Needs.order(asked.wantedNeeds());
         needs.circle().ifPresent(circle -> problems.add(circular(circle, wanted)));
         Changes changes = new Changes(asked);
@@ -82,13 +90,13 @@ public final class Planner {
                         changes.problems().getOrDefault(each, Diagnostic.error("Cannot be planned", each.toString()))));
         only(said, selected).values().forEach(each -> each.forEach(problems::add));
         if (problems.hasErrors()) {
-            return new Planning(Optional.empty(), problems, new TreeMap<>());
+            return new Planning(Optional.empty(), problems, new TreeMap<>(), state.outputs());
         }
         SortedMap<Address, List<Diagnostic>> refusals = new TreeMap<>();
         Optional<Plan> plan = options.recordsOnly()
                 ? Optional.of(recording(topology, moves, situation, selected, problems))
                 : changing(topology, moves, situation, changes, selected, problems, refusals);
-        return new Planning(plan.filter(_ -> !problems.hasErrors()), problems, refusals);
+        return new Planning(plan.filter(_ -> !problems.hasErrors()), problems, refusals, state.outputs());
     }
 
     private Optional<Plan> changing(

@@ -11,6 +11,7 @@ import io.skep.plans.state.Recorded;
 import io.skep.plans.state.State;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.topology.Directions;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,7 +22,7 @@ import java.util.TreeSet;
 record Situation(
         SortedMap<Address, Resource> wanted,
         State state,
-        SortedMap<Address, Seen> seen,
+        Map<Address, Seen> seen,
         Types types,
         Differ differ,
         Resolving resolving,

@@ -47,7 +47,8 @@ public record Address(String module, String kind, String name, Optional<String> 
         }
         String modules = matcher.group(1);
         String module = modules.isEmpty() ? "" : modules.substring(0, modules.length() - 1);
-        return new Address(module, matcher.group(4), matcher.group(5), Optional.ofNullable(matcher.group(6)));
+        return new Address(
+                module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
     }
 
     /** Whether it stands in a module, at whatever depth; a path without a key means all instances. */
@@ -180,6 +181,12 @@ public record Address(String module, String kind, String name, Optional<String> 
                 : key;
     }
 
+    /** The instances of a block share their words, and so do all that are read: most need not be spelled out. */
+    @SuppressWarnings("ReferenceEquality")
+    private static int compare(String one, String other) {
+        return one == other ? 0 : one.compareTo(other);
+    }
+
     /** None first, then keys of for_each by their text, then numbers by value. Called often: it makes nothing new. */
     private static int compareKeys(String one, String other) {
         return one.length() != other.length() && isNumber(one) && isNumber(other)
@@ -197,13 +204,9 @@ public record Address(String module, String kind, String name, Optional<String> 
         if (this == other) {
             return 0;
         }
-        if (!kind.equals(other.kind)) {
-            return kind.compareTo(other.kind);
-        }
-        if (!module.equals(other.module)) {
-            return module.compareTo(other.module);
-        }
-        int byName = name.compareTo(other.name);
+        int byKind = compare(kind, other.kind);
+        int byModule = byKind != 0 ? byKind : compare(module, other.module);
+        int byName = byModule != 0 ? byModule : compare(name, other.name);
         return byName != 0 ? byName : compareKeys(key.orElse(""), other.key.orElse(""));
     }
 

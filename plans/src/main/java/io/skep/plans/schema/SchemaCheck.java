@@ -184,8 +184,7 @@ public final class SchemaCheck {
             return;
         }
         if (!nested.repeated()) {
-            blocks.stream()
-                    .skip(1)
+            blocks.subList(1, blocks.size())
                     .forEach(again -> diagnostics.error(
                             "Duplicate block",
                             title + " may have one block \"" + nested.name() + "\"; the first is at "

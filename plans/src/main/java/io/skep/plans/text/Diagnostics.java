@@ -38,7 +38,7 @@ public final class Diagnostics implements Iterable<Diagnostic> {
 
     /** True as soon as one error (not only warnings) was added. */
     public boolean hasErrors() {
-        return found.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        return !found.isEmpty() && found.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     }
 
     public boolean isEmpty() {

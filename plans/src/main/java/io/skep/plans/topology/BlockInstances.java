@@ -4,9 +4,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Lifecycle;
 import io.skep.plans.schema.Decoded;
 import io.skep.plans.schema.SchemaCheck;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Severity;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.syntax.Block;
 import io.skep.plans.text.syntax.Body;
@@ -161,9 +159,7 @@ final class BlockInstances {
                     () -> Optional.of(decode(turn.scope(), found, complete)));
             Optional<Decoded> decoded = body.find();
             found.forEach(evaluation::report);
-            right &= decoded.isPresent()
-                    && complete.get()
-                    && found.list().stream().noneMatch(BlockInstances::isError);
+            right &= decoded.isPresent() && complete.get() && !found.hasErrors();
             TreeSet<Address> needs = new TreeSet<>(body.needs());
             needs.addAll(turn.needs());
             needs.addAll(declared);
@@ -176,18 +172,13 @@ final class BlockInstances {
     /** Whether names are right in a block of which there is no instance now: what stands there may be used tomorrow. */
     private boolean unused() {
         Body body = bodyWithoutLifecycle();
-        if (repeats(body)) {
+        if (DynamicBlocks.standsIn(body)) {
             return true; // which blocks a dynamic one makes is known with its values only
         }
         Diagnostics found = new Diagnostics();
         SchemaCheck.decode(body, type.schema(), block.title(), block.header(), META, _ -> Optional.empty(), found);
         found.forEach(evaluation::report);
         return !found.hasErrors();
-    }
-
-    private static boolean repeats(Body body) {
-        return body.blocks().stream()
-                .anyMatch(inner -> inner.type().equals(DynamicBlocks.WORD) || repeats(inner.body()));
     }
 
     /** The instance with its lifecycle, whose expressions may refer to it as {@code self}. */
@@ -207,9 +198,8 @@ final class BlockInstances {
     }
 
     private Body bodyWithoutLifecycle() {
-        List<Block> blocks = block.body().blocks().stream()
-                .filter(inner -> !inner.type().equals(LifecycleReading.WORD))
-                .toList();
+        List<Block> blocks = new ArrayList<>(block.body().blocks());
+        blocks.removeIf(inner -> inner.type().equals(LifecycleReading.WORD));
         return new Body(block.body().attributes(), blocks, block.body().range());
     }
 
@@ -229,9 +219,5 @@ final class BlockInstances {
                     return value;
                 },
                 found);
-    }
-
-    private static boolean isError(Diagnostic diagnostic) {
-        return diagnostic.severity() == Severity.ERROR;
     }
 }

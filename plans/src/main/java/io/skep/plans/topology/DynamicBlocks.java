@@ -38,7 +38,7 @@ final class DynamicBlocks {
     private static final int MOST = 10_000;
 
     private final Evaluation evaluation;
-    private final IdentityHashMap<Expression, Scope> scopes = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Scope> scopes = new IdentityHashMap<>(0);
     private boolean complete = true;
 
     DynamicBlocks(Evaluation evaluation) {
@@ -57,7 +57,17 @@ final class DynamicBlocks {
 
     /** The body with all dynamic blocks in it written out, however deep they are. */
     Body written(Body body, Scope scope) {
-        return body.blocks().isEmpty() ? body : inside(body, scope, false);
+        return standsIn(body) ? inside(body, scope, false) : body;
+    }
+
+    /** Whether one stands in a body, however deep. */
+    static boolean standsIn(Body body) {
+        for (Block inner : body.blocks()) {
+            if (inner.type().equals(WORD) || standsIn(inner.body())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Body inside(Body body, Scope scope, boolean copied) {

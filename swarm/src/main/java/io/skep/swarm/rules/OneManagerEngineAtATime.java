@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Cluster;
@@ -42,6 +41,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
         List<Stretch> engines = graph.steps().stream()
                 .map(step -> step.step().address().as("node"))
                 .distinct()
+                .filter(node -> isManager(planned, node))
                 .sorted()
                 .map(node -> changes(graph, planned, node))
                 .filter(steps -> !steps.isEmpty())
@@ -102,7 +102,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .filter(_ -> missed > 1);
     }
 
-    /** The steps that may take the engine of a manager away. */
+    /** The steps that may take the engine of this manager away. */
     private static List<Node> changes(StepGraph graph, Planned planned, Address node) {
         return Stream.of("host", "engine")
                 .map(node::as)
@@ -209,12 +209,16 @@ public final class OneManagerEngineAtATime implements OrderRule {
                                 : "Three managers would go on.");
     }
 
+    private static boolean isManager(Planned planned, Address node) {
+        return planned.spec(node)
+                .flatMap(spec -> Values.textOf(spec, "role"))
+                .filter("manager"::equals)
+                .isPresent();
+    }
+
     private static boolean managersChange(StepGraph graph, Planned planned, Address changed) {
-        Entries node = planned.spec(changed.as("node")).orElse(Entries.NONE);
-        boolean manager = Values.textOf(node, "role").filter("manager"::equals).isPresent();
-        return manager
-                // One whose node is made anew has left the managers by then.
-                && !(planned.change(changed.as("node")) instanceof Change.Replace)
+        // One whose node is made anew has left the managers by then.
+        return !(planned.change(changed.as("node")) instanceof Change.Replace)
                 && (changed.kind().equals("host")
                         ? Orders.startsAgain(graph, planned, changed)
                         : mayRestart(planned.change(changed)));

@@ -22,7 +22,7 @@ public record ThisProcess(String machineName, String machine, String boot, Strin
 
     /** This one. */
     public static ThisProcess now() {
-        String name = hostName();
+        String name = firstLine(Path.of("/proc/sys/kernel/hostname")).orElseGet(ThisProcess::hostName);
         long pid = ProcessHandle.current().pid();
         return new ThisProcess(
                 name,
@@ -64,6 +64,7 @@ public record ThisProcess(String machineName, String machine, String boot, Strin
                 .map(Instant::toEpochMilli);
     }
 
+    /** The last resort, for it asks the name service, which may take seconds to answer. */
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();

@@ -36,10 +36,11 @@ public final class References {
 
         /** The attributes and literal keys that follow the name, up to the first that is computed. */
         public List<String> names() {
-            return path.stream()
-                    .takeWhile(Step.Name.class::isInstance)
-                    .map(step -> ((Step.Name) step).name())
-                    .toList();
+            List<String> names = new ArrayList<>(path.size());
+            while (names.size() < path.size() && path.get(names.size()) instanceof Step.Name(String name)) {
+                names.add(name);
+            }
+            return names;
         }
     }
 

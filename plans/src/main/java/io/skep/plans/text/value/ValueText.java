@@ -81,7 +81,13 @@ public final class ValueText {
                 case '\t' -> quoted.append("\\t");
                 case '$' -> quoted.append(opens ? "$$" : "$");
                 case '%' -> quoted.append(opens ? "%%" : "%");
-                default -> quoted.append(Character.isISOControl(letter) ? "\\u%04x".formatted((int) letter) : letter);
+                default -> {
+                    if (Character.isISOControl(letter)) {
+                        quoted.append("\\u%04x".formatted((int) letter));
+                    } else {
+                        quoted.append(letter);
+                    }
+                }
             }
         }
         return quoted.append('"').toString();
@@ -94,9 +100,13 @@ public final class ValueText {
 
     /** Whether a text can be written bare, as an identifier of the language. */
     public static boolean isName(String text) {
-        return !text.isEmpty()
-                && Character.isUnicodeIdentifierStart(text.charAt(0))
-                && text.chars().allMatch(letter -> letter == '-' || Character.isUnicodeIdentifierPart(letter));
+        for (int index = 0; index < text.length(); index++) {
+            char letter = text.charAt(index);
+            if (letter != '-' && !Character.isUnicodeIdentifierPart(letter)) {
+                return false;
+            }
+        }
+        return !text.isEmpty() && Character.isUnicodeIdentifierStart(text.charAt(0));
     }
 
     private static String sized(Value value) {
