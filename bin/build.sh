@@ -40,9 +40,8 @@ say "making the start-up caches"
     "$build"/cli-*.jar "$build"/plans-*.jar "$build"/drivers-*.jar "$build"/provision-*.jar "$build"/swarm-*.jar
 for cache in version validate skep; do
     mkdir "$build/simulated"
-    # With profiles in its cache a JVM begins by compiling, which a command of a tenth of a second does not earn back.
-    if [ $cache = skep ]; then profiles=+; else profiles=-; fi
-    "$JAVA_HOME/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:${profiles}AOTRecordTraining \
+    # With profiles in its cache a JVM begins by compiling, which not even a plan of 10,000 earns back.
+    "$JAVA_HOME/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining \
         -XX:AOTCacheOutput="$build/$cache.aot" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dskep.home="$home" \
         -cp "$class_path" io.skep.cli.WarmUp "$cache" "$home" "$build/simulated" >"$build/warm-up-$cache.log" 2>&1 ||
         say "a start-up cache could not be made (see $build/warm-up-$cache.log): skep works, but starts slower"
