@@ -10,9 +10,12 @@ import io.skep.plans.text.hcl.Parsing;
 import io.skep.plans.text.syntax.Attribute;
 import io.skep.plans.text.syntax.Block;
 import io.skep.plans.text.syntax.Expression;
+import io.skep.plans.text.syntax.GetAttribute;
 import io.skep.plans.text.syntax.GetIndex;
 import io.skep.plans.text.syntax.Literal;
+import io.skep.plans.text.syntax.TemplateWrap;
 import io.skep.plans.text.syntax.TupleConstructor;
+import io.skep.plans.text.syntax.Variable;
 import io.skep.plans.text.value.Spelling;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +66,7 @@ final class DependsOn {
     private List<Address> address(Expression written) {
         Expression item = written instanceof Literal.Text text ? parsed(text) : written;
         List<Reference> references = References.in(item);
-        if (references.size() != 1) {
+        if (references.size() != 1 || !isTraversal(item)) {
             report("Here must be a reference to a block, such as host.web.", written);
             return List.of();
         }
@@ -91,6 +94,14 @@ final class DependsOn {
             return List.of();
         }
         return instances(block, key(item), written);
+    }
+
+    /** A name with attributes and keys that are written out: nothing is computed here. */
+    private static boolean isTraversal(Expression item) {
+        return item instanceof Variable
+                || (item instanceof GetAttribute attribute && isTraversal(attribute.source()))
+                || (item instanceof GetIndex index && index.key() instanceof Literal && isTraversal(index.source()))
+                || (item instanceof TemplateWrap wrap && isTraversal(wrap.inner()));
     }
 
     private List<Address> module(Reference reference, Expression written) {

@@ -69,6 +69,8 @@ class VariablesTest {
                 "map(bool) | {a = 3} | \"var.v[\"a\"]\" must be bool, and this is a number.",
                 "object({a = number}) | {} | \"var.v\" needs the attribute \"a\".",
                 "tuple([string]) | [] | \"var.v\" must be tuple([string]), and this is a list.",
+                "tuple([number]) | [\"x\"] | \"var.v[0]\" must be number, and this is a string.",
+                "object({a = number}) | {a = \"x\"} | \"var.v.a\" must be number, and this is a string.",
                 "list(string) | a b | \"var.v\" must be list(string), and what -var v gives is no such expression",
             })
     void a_value_of_another_type_is_refused(String type, String given, String detail) {
@@ -166,6 +168,20 @@ class VariablesTest {
                 .containsExactly(
                         "skep.skepvars:2:1: Unknown variable; There is no variable named \"siez\". Did you mean"
                                 + " \"size\"?");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"a {} | Unexpected block", "[{\"size\": 1}] | Attribute or block expected"})
+    void a_file_of_variables_holds_attributes_only(String text, String summary) throws IOException {
+        write("main.hcl", "variable \"size\" { default = 1 }");
+        write("skep.skepvars", text);
+        Diagnostics problems = new Diagnostics();
+
+        assertThat(new TopologyReader(Example.TYPES, Map.of(), problems).read(folder, List.of()))
+                .isEmpty();
+        assertThat(problems.list().getFirst().toString()).startsWith("skep.skepvars:1:1: " + summary);
     }
 
     private String read(String hcl, String variables) {

@@ -65,8 +65,15 @@ public final class BodyFromObject {
     private void blocks(
             Attribute type, List<Label> labels, BlockShape shape, Expression value, Range range, List<Block> into) {
         switch (value) {
-            case TupleConstructor list ->
-                list.items().forEach(item -> blocks(type, labels, shape, item, item.range(), into));
+            case TupleConstructor list -> {
+                for (Expression item : list.items()) {
+                    if (item instanceof TupleConstructor) {
+                        refuse(type, labels, shape, item);
+                    } else {
+                        blocks(type, labels, shape, item, item.range(), into);
+                    }
+                }
+            }
             case ObjectConstructor object
             when labels.size() < shape.labels() ->
                 attributes(object).forEach(entry -> {

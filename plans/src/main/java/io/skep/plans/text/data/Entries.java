@@ -40,7 +40,7 @@ final class Entries {
     }
 
     ObjectConstructor object(Range range) {
-        return new ObjectConstructor(entries, range);
+        return new ObjectConstructor(entries, true, range);
     }
 
     /** Reports the keys that stand twice anywhere in a value. */

@@ -91,7 +91,7 @@ final class JsonReader {
             Expression value = value();
             entries.add(new ObjectEntry(key, value, key.range().to(value.range())));
         }
-        return new ObjectConstructor(entries, source.range(start, tokenStart() + 1));
+        return new ObjectConstructor(entries, true, source.range(start, tokenStart() + 1));
     }
 
     private Expression array() {

@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval;
 
+import io.skep.plans.text.eval.ObjectBuilder.Twice;
 import io.skep.plans.text.syntax.Expression;
 import io.skep.plans.text.syntax.ForObject;
 import io.skep.plans.text.syntax.ForTuple;
@@ -47,7 +48,7 @@ final class Collections {
 
     Value object(ObjectConstructor object, Scope scope) {
         List<EvaluationFailure> failures = new ArrayList<>();
-        ObjectBuilder built = new ObjectBuilder(false);
+        ObjectBuilder built = new ObjectBuilder(object.distinct() ? Twice.REFUSED : Twice.LAST_COUNTS);
         for (ObjectEntry entry : object.entries()) {
             try {
                 Value key = evaluator.value(entry.key(), scope);
@@ -86,7 +87,7 @@ final class Collections {
             return strictly.later(loop, scope, List.of(collection));
         }
         boolean secret = collection instanceof Secret;
-        ObjectBuilder built = new ObjectBuilder(true);
+        ObjectBuilder built = new ObjectBuilder(Twice.REFUSED_UNLESS_GROUPED);
         TreeMap<String, List<Value>> groups = new TreeMap<>();
         for (Turn turn : Turn.over(evaluator, collection, loop.collection(), scope)) {
             Scope inner = turn.scope(scope, loop.keyVariable(), loop.valueVariable());

@@ -18,15 +18,22 @@ import java.util.TreeMap;
 /** Gathers the keys and values of an object while its expression is evaluated. */
 final class ObjectBuilder {
 
-    private final boolean refusesDuplicates;
+    /** What becomes of a key that comes twice. */
+    enum Twice {
+        LAST_COUNTS,
+        REFUSED,
+        REFUSED_UNLESS_GROUPED
+    }
+
+    private final Twice twice;
     private final TreeMap<String, Value> entries = new TreeMap<>();
     private final List<Value> seen = new ArrayList<>();
     private boolean keysLater;
     private boolean keysSecret;
     private boolean grouping;
 
-    ObjectBuilder(boolean refusesDuplicates) {
-        this.refusesDuplicates = refusesDuplicates;
+    ObjectBuilder(Twice twice) {
+        this.twice = twice;
     }
 
     void put(Value key, Value value, Expression place, Scope scope) {
@@ -38,11 +45,13 @@ final class ObjectBuilder {
         }
         keysSecret |= key instanceof Secret;
         String name = name(key, place, scope);
-        if (refusesDuplicates && !grouping && entries.containsKey(name)) {
+        if (twice != Twice.LAST_COUNTS && !grouping && entries.containsKey(name)) {
+            String remedy = twice == Twice.REFUSED
+                    ? "Each key may stand only once in a mapping."
+                    : "Write ... after the value to gather the values of one key in a list.";
             throw Failures.of(
                     "Duplicate object key",
-                    "Two elements give the key " + ValueText.brief(key) + ". Write ... after the value to gather the"
-                            + " values of one key in a list.",
+                    "Two elements give the key " + ValueText.brief(key) + ". " + remedy,
                     place.range(),
                     place,
                     scope);

@@ -30,8 +30,9 @@ final class Collections {
         }
     }
 
+    /** The specification has the word begin a loop there, whatever follows. */
     private boolean loopFollows() {
-        return grammar.tokens.at("for") && grammar.tokens.second().kind() == TokenKind.NAME;
+        return grammar.tokens.at("for");
     }
 
     private Expression items(Token open) {
@@ -85,7 +86,7 @@ final class Collections {
             }
         }
         Token close = grammar.tokens.read();
-        return new ObjectConstructor(entries, grammar.range(open, close));
+        return new ObjectConstructor(entries, false, grammar.range(open, close));
     }
 
     private void skipNewlines() {

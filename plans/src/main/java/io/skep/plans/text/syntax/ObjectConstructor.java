@@ -3,8 +3,12 @@ package io.skep.plans.text.syntax;
 import io.skep.plans.text.Range;
 import java.util.List;
 
-/** {@code {a = 1, (b) = 2}}. Repeated keys written out in YAML and JSON are errors, in HCL the last counts. */
-public record ObjectConstructor(List<ObjectEntry> entries, Range range) implements Expression {
+/**
+ * {@code {a = 1, (b) = 2}}.
+ *
+ * @param distinct whether a key that comes twice is an error, as in YAML and JSON; in HCL the last counts
+ */
+public record ObjectConstructor(List<ObjectEntry> entries, boolean distinct, Range range) implements Expression {
     public ObjectConstructor {
         entries = List.copyOf(entries);
     }

@@ -95,7 +95,7 @@ public final class ValueText {
 
     /** A key of an object: bare where it may be, else in quotes. */
     public static String key(String key) {
-        return isName(key) ? key : quoted(key);
+        return isName(key) && !key.equals("for") ? key : quoted(key);
     }
 
     /** Whether a text can be written bare, as an identifier of the language. */

@@ -39,6 +39,13 @@ class DocumentReaderTest {
     }
 
     @Test
+    void overlong_utf_8_is_none() {
+        assertThat(reader.read(new byte[] {'a', '=', (byte) 0xC0, (byte) 0x80}, "x.hcl"))
+                .isEmpty();
+        assertThat(diagnostics.list().getFirst().toString()).startsWith("x.hcl:1:3: Not UTF-8");
+    }
+
+    @Test
     void utf_16_is_named() {
         assertThat(reader.read("\uFEFFa = 1".getBytes(StandardCharsets.UTF_16LE), "x.hcl"))
                 .isEmpty();

@@ -50,6 +50,11 @@ class JsonReaderTest {
                 "{\"a\": [{\"b\": 1, \"b\": 2}]} ## 1:17-20 Duplicate key ## already on line 1",
                 "[]                   ## 1:1-3 Mapping expected ## A topology is a mapping",
                 "{\"a\": \"${\"}      ## 1:8-10 Unclosed template sequence ## closing brace",
+                "3                    ## 1:1-2 Mapping expected ## A topology is a mapping",
+                "[{\"a\": 1}, 2]      ## 1:1-14 Mapping expected ## A topology is a mapping",
+                "{\"host\": 3}        ## 1:10-11 Invalid block ## from names to mappings",
+                "{\"swarm\": [3]}     ## 1:12-13 Invalid block ## needs a mapping here",
+                "{\"swarm\": [[{}]]}  ## 1:12-16 Invalid block ## needs a mapping here",
                 "{\"a\": 1e9999}      ## 1:7-13 Number out of range ## 1000",
             })
     void a_mistake_is_reported_with_its_place_and_in_plain_words(String text, String brief, String part) {

@@ -23,6 +23,7 @@ class RejectionTest {
             "yes" ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, and this is a string.
             null ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, and this is null.
             true ? 1 : false   => 1:1: Inconsistent conditional result types; The two results must have one type, but one is a number and the other is a truth value.
+            true ? 1 / 0 : 2   => 1:12: Division by zero; A number cannot be divided by zero.
             true ? {} : []   => 1:1: Inconsistent conditional result types; The two results must have one type, but one is an object and the other is a list.
             nope   => 1:1: Unknown name; Nothing is named "nope" here.
             [for x in [1] : y]   => 1:17: Unknown name; Nothing is named "y" here.

@@ -72,7 +72,7 @@ class ExpressionsTest {
                 "{for x in y : x => x.id} # {for x in y : x => x.id}",
                 "{for k, v in y : v => k... if v != null} # {for k, v in y : v => k... if (v != null)}",
                 "[for x in [for z in y : z] : x] # [for x in [for z in y : z] : x]",
-                "[for]                    # [for]",
+                "[(for), for]             # [P(for), for]",
                 "true && null == false    # (true && (null == false))",
             })
     void an_expression_is_grouped(String text, String expected) {
