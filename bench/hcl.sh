@@ -14,12 +14,12 @@ mvn -B -q -Dorg.slf4j.simpleLogger.defaultLogLevel=error -Dquick -pl plans -am t
 classes=$home/plans/target/quick/classes:$home/plans/target/quick/test-classes
 for ((round = 0; round < rounds; round++)); do
     "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx150m -cp "$classes" io.skep.plans.text.ParseSpeed
-done | tee /dev/stderr | awk '
+done | awk '
     function number(after) { match($0, after " [0-9.]+"); return substr($0, RSTART + length(after) + 1, RLENGTH - length(after) - 1) + 0 }
     function median(of,   i, j, t) {
         for (i = 1; i <= NR; i++) for (j = i + 1; j <= NR; j++) if (of[j] < of[i]) { t = of[i]; of[i] = of[j]; of[j] = t }
         return of[int((NR + 1) / 2)]
     }
     function line(what, took, limit) { printf "%-28s %4d ms   %.2f of the limit of %4d ms   %s\n", what, took, took / limit, limit, took <= limit ? "kept" : "BROKEN"; broken += took > limit }
-    { cold[NR] = number("cold") * 1000; warm[NR] = number("warm") * 1000 }
+    { print; fflush(); cold[NR] = number("cold") * 1000; warm[NR] = number("warm") * 1000 }
     END { line("1 MB of HCL, cold", median(cold), 1000); line("1 MB of HCL, warm", median(warm), 300); exit broken > 0 }'
