@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.Playground.Left;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kinds of plan one may ask for, and the options that narrow one. */
 class PlanModesTest {
@@ -92,6 +95,38 @@ class PlanModesTest {
                 .as("%s is the one it was", address)
                 .isEqualTo(address.startsWith("thing.web")));
         nothingIsLeftToDo();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            thing "webs" { color = "grey" }                             | delete_because_no_resource_config
+            thing "c" { color = "grey" }                                | delete_because_no_resource_config
+            thing "web" { color = "grey" }                              | delete_because_wrong_repetition
+            thing "web" {; count = 1; color = "grey"; }                 | delete_because_wrong_repetition
+            thing "web" {; for_each = toset(["eu"]); color = "grey"; }  | delete_because_each_key
+            thing "web" {; for_each = toset(["za"]); color = "grey"; }  | delete_because_each_key
+            """)
+    void programs_are_told_why_an_instance_goes(String left, String reason) {
+        here.type("apply", "-auto-approve");
+        here.write("main.hcl", FOUR.substring(0, FOUR.indexOf("thing \"web\"")) + left.replace(';', '\n') + "\n");
+
+        List<String> deletions = here.type("plan", "-json")
+                .out()
+                .lines()
+                .filter(line -> line.contains("\"action\":\"delete\""))
+                .toList();
+
+        assertThat(deletions).isNotEmpty().allMatch(line -> line.contains("\"reason\":\"" + reason + "\""));
+    }
+
+    @Test
+    void programs_are_told_that_an_instance_goes_because_fewer_are_counted() {
+        String counted = "thing \"web\" {\n  count = %d\n  color = \"grey\"\n}\n";
+        here.write("main.hcl", counted.formatted(11)).type("apply", "-auto-approve");
+
+        Left fewer = here.write("main.hcl", counted.formatted(10)).type("plan", "-json");
+
+        assertThat(fewer.out()).containsOnlyOnce("\"reason\":\"delete_because_count_index\"");
     }
 
     private Map<String, String> ids() {

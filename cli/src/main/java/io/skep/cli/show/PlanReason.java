@@ -4,6 +4,7 @@ import io.skep.plans.plan.Plan;
 import io.skep.plans.plan.PlanOptions;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
+import java.util.Map;
 import java.util.Optional;
 
 /** Why a plan changes a resource, in the words that Terraform's JSON has for it. */
@@ -48,9 +49,10 @@ final class PlanReason {
         if (plan.terms().mode() == PlanOptions.Mode.DESTROY) {
             return "";
         }
-        Optional<Address> sister = plan.wanted().keySet().stream()
-                .filter(each -> each.block().equals(address.block()))
-                .findFirst();
+        Optional<Address> sister = Optional.ofNullable(
+                        plan.wanted().tailMap(address.block()).firstEntry())
+                .map(Map.Entry::getKey)
+                .filter(each -> each.block().equals(address.block()));
         if (sister.isEmpty()) {
             return "delete_because_no_resource_config";
         } else if (kindOfKey(sister.get()) != kindOfKey(address)) {

@@ -93,6 +93,42 @@ class StacksTest {
     }
 
     @Test
+    void a_stack_that_is_said_to_have_moved_is_not_destroyed_under_its_old_name() throws IOException {
+        write("compose.yaml", ONE);
+        here.type("apply", "-auto-approve");
+
+        write(
+                "main.hcl",
+                HOSTS + STACK.replace("shop", "store") + "moved {\n  from = stack.shop\n  to = stack.store\n}\n");
+        Left moved = here.type("apply", "-auto-approve");
+        write("main.hcl", HOSTS + STACK);
+
+        assertThat(moved.exit()).as(moved.out()).isEqualTo(1);
+        assertThat(moved.err()).contains("Cannot be moved", "stack.shop (main.hcl:", "Keep its name");
+        assertThat(here.type("plan").out()).contains("No changes.");
+    }
+
+    @Test
+    void a_stack_may_move_where_its_parts_keep_their_names() throws IOException {
+        write("compose.yaml", ONE);
+        write("main.hcl", HOSTS + STACK.replace("shop", "shop-a"));
+        here.type("apply", "-auto-approve");
+
+        write("main.hcl", HOSTS + """
+                stack "shop" {
+                  for_each = toset(["a"])
+                  compose  = "compose.yaml"
+                }
+                moved {
+                  from = stack.shop-a
+                  to   = stack.shop["a"]
+                }
+                """);
+
+        assertThat(here.type("plan").out()).contains("No changes.");
+    }
+
+    @Test
     void a_stack_that_leaves_the_topology_goes_as_a_whole() throws IOException {
         write("compose.yaml", BOTH);
         here.type("apply", "-auto-approve");

@@ -60,7 +60,14 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
             for (Move move : topology.directions().moves()) {
                 once(bySource.put(move.from(), move), move, move.from() + " is moved", "from");
                 once(byGoal.put(move.to(), move), move, "something is moved to " + move.to(), "to");
-                if (stillWanted(move)) {
+                if (renamesParts(move)) {
+                    problem(
+                            "Cannot be moved",
+                            move.from() + " (" + move.place()
+                                    + ") is no resource, and its parts are called after it: as " + move.to()
+                                    + " they would be destroyed and made anew all the same.",
+                            "Keep its name, or take the moved block out where that is meant.");
+                } else if (stillWanted(move)) {
                     problem(
                             "Moved and still asked for",
                             move.from() + " is moved to " + move.to() + " (" + move.place()
@@ -120,6 +127,13 @@ record Moves(State state, List<JournalEntry> entries, List<Diagnostic> problems)
             JournalEntry entry = new JournalEntry.Moved(from, to);
             entries.add(entry);
             ledger.enter(state.serial(), entry);
+        }
+
+        /** A block that is no resource itself has no record that could move. */
+        private boolean renamesParts(Move move) {
+            return !move.from().isModule()
+                    && types.find(move.from().kind()).isEmpty()
+                    && !move.from().plainName().equals(move.to().plainName());
         }
 
         private boolean stillWanted(Move move) {
