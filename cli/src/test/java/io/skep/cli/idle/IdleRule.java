@@ -1,0 +1,58 @@
+package io.skep.cli.idle;
+
+import io.skep.plans.plan.OrderRule;
+import io.skep.plans.plan.StepGraph;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Planned;
+import io.skep.plans.text.Diagnostic;
+import java.util.Collection;
+import java.util.List;
+
+/** A rule that sees the steps within the idle ones, and so orders them as it does those. */
+record IdleRule(OrderRule rule) implements OrderRule {
+
+    @Override
+    public String name() {
+        return rule.name();
+    }
+
+    @Override
+    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+        return rule.order(new Within(graph), planned);
+    }
+
+    private record Within(StepGraph graph) implements StepGraph {
+        @Override
+        public List<Node> steps() {
+            return graph.steps().stream().map(Within::inner).toList();
+        }
+
+        @Override
+        public List<Node> steps(Address address) {
+            return graph.steps(address).stream().map(Within::inner).toList();
+        }
+
+        @Override
+        public void after(Node later, Node earlier) {
+            graph.after(idle(later), idle(earlier));
+        }
+
+        @Override
+        public void allAfter(Collection<Node> later, Node earlier) {
+            graph.allAfter(later.stream().map(Within::idle).toList(), idle(earlier));
+        }
+
+        @Override
+        public boolean comesAfter(Node later, Node earlier) {
+            return graph.comesAfter(idle(later), idle(earlier));
+        }
+
+        private static Node inner(Node node) {
+            return new Node(node.id(), ((IdleStep) node.step()).step());
+        }
+
+        private static Node idle(Node node) {
+            return new Node(node.id(), new IdleStep(node.step()));
+        }
+    }
+}

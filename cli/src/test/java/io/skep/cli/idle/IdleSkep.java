@@ -1,0 +1,63 @@
+package io.skep.cli.idle;
+
+import io.skep.cli.Main;
+import io.skep.cli.Rooms;
+import io.skep.cli.command.Surroundings;
+import io.skep.cli.show.Terminal;
+import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.Step;
+import io.skep.plans.plan.OrderRule;
+import io.skep.plans.resource.ResourceType;
+import java.io.PrintWriter;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Skep's command line, where every step is an {@link IdleStep}: it reads, looks, plans, shows, journals and keeps the state as ever, and
+ * makes nothing, as Terraform with {@code terraform_data}. Started by {@code bench/bookkeeping.sh} in place of {@link Main}, and
+ * good for making a fleet only: not for changing or removing one.
+ */
+public final class IdleSkep {
+    private IdleSkep() {}
+
+    public static void main(String[] typed) {
+        System.setProperty("picocli.disable.closures", "true");
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        System.exit(Main.run(
+                List.of(typed),
+                new Surroundings(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), IdleSkep::rooms)));
+    }
+
+    static Rooms rooms() {
+        Rooms real = Rooms.real();
+        return new Rooms(
+                real.list().stream().map(IdleSkep::idle).toList(),
+                real.blocks(),
+                real.rules().stream().<OrderRule>map(IdleRule::new).toList(),
+                real.connecting());
+    }
+
+    private static ResourceType idle(ResourceType type) {
+        InvocationHandler handler = (_, method, arguments) -> switch (method.getName()) {
+            case "steps" ->
+                ((List<?>) method.invoke(type, arguments))
+                        .stream().map(step -> new IdleStep((Step) step)).toList();
+            case "acts" -> acts(type);
+            default -> method.invoke(type, arguments);
+        };
+        return (ResourceType)
+                Proxy.newProxyInstance(IdleSkep.class.getClassLoader(), new Class<?>[] {ResourceType.class}, handler);
+    }
+
+    private static Map<String, Class<? extends Step>> acts(ResourceType type) {
+        Map<String, Class<? extends Step>> acts = new HashMap<>(type.acts());
+        // Part of each step's id in the journal: as long as the longest name in a fleet.
+        acts.put("AnActThatDoesNone", IdleStep.class);
+        return acts;
+    }
+}

@@ -1,0 +1,94 @@
+package io.skep.cli.idle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Main;
+import io.skep.cli.Rooms;
+import io.skep.cli.command.Surroundings;
+import io.skep.cli.show.Terminal;
+import io.skep.plans.apply.Pace;
+import io.skep.plans.plan.PlanFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the bench measures is the bookkeeping of a real fleet only as long as the same is written down. */
+class IdleSkepTest {
+    private static final String FLEET = """
+        host "manager" {
+          count = 3
+          driver "simulated" {}
+          engine {}
+          swarm { role = "manager" }
+        }
+
+        host "worker" {
+          count = 2
+          driver "simulated" {}
+          engine {}
+          swarm { role = "worker" }
+        }
+
+        swarm {}
+        """;
+
+    @Test
+    void idle_steps_leave_the_same_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
+            throws IOException {
+        String ofReal = journal(real, Rooms.real());
+        String ofIdle = journal(idle, IdleSkep.rooms());
+
+        assertThat(outline(ofIdle)).hasSizeGreaterThan(60).isEqualTo(outline(ofReal));
+        assertThat(ofIdle.length()).isGreaterThanOrEqualTo(ofReal.length());
+    }
+
+    @Test
+    void idle_steps_wait_for_the_same(@TempDir Path real, @TempDir Path idle) throws IOException {
+        List<String> ofReal = order(real, Rooms.real());
+
+        assertThat(ofReal)
+                .as("a rule has managers join in turn")
+                .anyMatch(step -> step.startsWith("node.manager[2]/1") && step.contains("node.manager[1]/2"));
+        assertThat(order(idle, IdleSkep.rooms())).isEqualTo(ofReal);
+    }
+
+    private static String journal(Path folder, Rooms rooms) throws IOException {
+        type(folder, rooms, "apply", "-auto-approve", "-parallelism=1");
+        return Files.readString(folder.resolve(".skep/state/journal-1.jsonl"));
+    }
+
+    /** Each step and what it comes after, by resource and number. */
+    private static List<String> order(Path folder, Rooms rooms) throws IOException {
+        type(folder, rooms, "plan", "-out=saved");
+        return PlanFile.read(folder.resolve("saved"), rooms.types()).steps().stream()
+                .map(step -> (step.id() + " after " + step.after()).replaceAll("-[A-Za-z]+", ""))
+                .toList();
+    }
+
+    private static void type(Path folder, Rooms rooms, String... words) throws IOException {
+        Files.writeString(folder.resolve("topology.hcl"), FLEET);
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said);
+        Surroundings around = new Surroundings(
+                InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms);
+        int exit = Main.run(
+                Stream.concat(Stream.of("-chdir=" + folder), Stream.of(words)).toList(), around);
+        assertThat(exit).as(said.toString()).isZero();
+    }
+
+    /** Each entry without its sum, and without the texts that are neither keys nor the address of a resource. */
+    private static List<String> outline(String journal) {
+        return journal.lines()
+                .map(line -> line.substring(line.indexOf('{')))
+                .map(entry -> entry.replaceAll(":\"(?![a-z]+\\.[a-z]+(\\[\\d+])?\")[^\"]*\"", ":_"))
+                .toList();
+    }
+}
