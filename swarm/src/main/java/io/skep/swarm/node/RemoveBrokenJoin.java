@@ -22,7 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Removes what an earlier join of the same host left in the swarm where the host has gone before anybody recorded its node id, so
  * that no ghost stays: an entry that bears the host's name, is down, has got none of the labels that skep gives to a node last, and
- * is recorded for no node. Planned only where a join was begun and not seen to end.
+ * is recorded for no node. Where a new leader does not know yet whether it is down, that is waited for. Planned only where a join was begun
+ * and not seen to end.
  */
 public record RemoveBrokenJoin(Address address) implements Step {
 
@@ -47,8 +48,11 @@ public record RemoveBrokenJoin(Address address) implements Step {
         return Managers.act(world, manager -> removed(manager, left(manager, world, address, own)));
     }
 
-    private static Entries removed(EngineApi manager, List<ObjectNode> left)
-            throws RemoteException, InterruptedException {
+    private Entries removed(EngineApi manager, List<ObjectNode> left) throws RemoteException, InterruptedException {
+        if (!left.stream().map(Memberships::state).allMatch("down"::equals)) {
+            throw new RemoteException(
+                    "the managers do not know yet whether an earlier node of " + address.label() + " is down", true);
+        }
         for (ObjectNode entry : left) {
             String id = entry.path("ID").asString("");
             if (Memberships.manager(entry)) {
@@ -61,7 +65,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
     }
 
     /**
-     * The entries that earlier joins of a node's host left.
+     * The entries that earlier joins of a node's host left; among them those that may yet prove to be ready.
      *
      * @param own the id of the node that the host is now; empty where it is none
      */
@@ -78,7 +82,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
 
     private static boolean left(ObjectNode entry, String host) {
         return entry.path("Description").path("Hostname").asString("").equals(host)
-                && Memberships.state(entry).equals("down")
+                && !Memberships.state(entry).equals("ready")
                 && entry.path("Spec").path("Labels").isEmpty();
     }
 }

@@ -329,6 +329,35 @@ class NodeLifeTest {
     }
 
     @Test
+    void what_a_broken_off_join_left_goes_also_where_a_new_leader_does_not_know_yet_that_it_is_down() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formed("a=manager");
+        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
+        fleet.world.forget(B);
+        fleet.engine("b").silence();
+        fleet.world.vanish("b");
+        fleet.swarmOf("a").forgetStates(5);
+
+        assertThat(fleet.look(B, "worker")).isEqualTo(new Seen.Absent("its entry among the nodes"));
+        fleet.world.run(List.of(new RemoveBrokenJoin(B)));
+
+        assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(1);
+    }
+
+    @Test
+    void a_node_of_the_same_name_stays_where_a_new_leader_comes_to_hear_of_it() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formed("a=manager");
+        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
+        fleet.world.forget(B);
+        // The host is gone for skep, and an engine of its name goes on.
+        fleet.world.vanish("b");
+        fleet.swarmOf("a").forgetStates(5);
+
+        fleet.world.run(List.of(new RemoveBrokenJoin(B)));
+
+        assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
+    }
+
+    @Test
     void a_host_that_only_starts_again_is_waited_for_before_it_is_passed_over() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.engine("b").silence();
