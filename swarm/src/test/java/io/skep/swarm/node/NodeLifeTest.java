@@ -310,11 +310,8 @@ class NodeLifeTest {
 
     @Test
     void what_a_broken_off_join_left_goes_also_where_its_host_is_gone_and_not_wanted_any_more() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager");
-        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
-        fleet.world.forget(B);
+        Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.engine("b").silence();
-        fleet.world.vanish("b");
 
         Seen seen = fleet.look(B, "worker");
         assertThat(seen).isEqualTo(new Seen.Absent("its entry among the nodes"));
@@ -330,11 +327,8 @@ class NodeLifeTest {
 
     @Test
     void what_a_broken_off_join_left_goes_also_where_a_new_leader_does_not_know_yet_that_it_is_down() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager");
-        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
-        fleet.world.forget(B);
+        Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.engine("b").silence();
-        fleet.world.vanish("b");
         fleet.swarmOf("a").forgetStates(5);
 
         assertThat(fleet.look(B, "worker")).isEqualTo(new Seen.Absent("its entry among the nodes"));
@@ -345,16 +339,32 @@ class NodeLifeTest {
 
     @Test
     void a_node_of_the_same_name_stays_where_a_new_leader_comes_to_hear_of_it() throws Exception {
-        Fleet fleet = new Fleet("a", "b").formed("a=manager");
-        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
-        fleet.world.forget(B);
-        // The host is gone for skep, and an engine of its name goes on.
-        fleet.world.vanish("b");
+        Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.swarmOf("a").forgetStates(5);
 
         fleet.world.run(List.of(new RemoveBrokenJoin(B)));
 
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
+    }
+
+    @Test
+    void nothing_is_removed_while_the_managers_never_come_to_know() throws Exception {
+        Fleet fleet = withUnrecordedJoinOfLostHost();
+        fleet.swarmOf("a").forgetStates(Integer.MAX_VALUE);
+
+        assertThatThrownBy(() -> fleet.world.run(List.of(new RemoveBrokenJoin(B))))
+                .hasMessageContaining("do not know yet whether an earlier node of b is down");
+
+        assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
+    }
+
+    /** The host b is gone for skep; an engine of its name goes on until it is silenced. */
+    private static Fleet withUnrecordedJoinOfLostHost() throws Exception {
+        Fleet fleet = new Fleet("a", "b").formed("a=manager");
+        fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
+        fleet.world.forget(B);
+        fleet.world.vanish("b");
+        return fleet;
     }
 
     @Test
