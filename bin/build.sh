@@ -42,7 +42,8 @@ for cache in version validate skep; do
     mkdir "$build/simulated"
     # With profiles in its cache a JVM begins by compiling, which not even a plan of 10,000 earns back.
     "$JAVA_HOME/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining \
-        -XX:AOTCacheOutput="$build/$cache.aot" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dskep.home="$home" \
+        -XX:AOTCacheOutput="$build/$cache.aot" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 \
+        -Dskep.home="$home" \
         -cp "$class_path" io.skep.cli.WarmUp "$cache" "$home" "$build/simulated" >"$build/warm-up-$cache.log" 2>&1 ||
         say "a start-up cache could not be made (see $build/warm-up-$cache.log): skep works, but starts slower"
     rm -rf "$build/simulated"

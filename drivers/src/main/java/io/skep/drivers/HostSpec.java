@@ -9,7 +9,6 @@ import io.skep.plans.text.value.Opaque;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -72,11 +71,12 @@ record HostSpec(String driver, String name, Entries settings) {
                 (replaces ? machine : access).put(key, value);
             }
         });
-        return Entries.of(Map.of(
-                "driver", Values.text(driver),
-                "name", Values.text(name),
-                "settings", new Entries(machine),
-                "access", new Entries(access),
-                "ready", Values.bool(ready)));
+        TreeMap<String, Value> spec = new TreeMap<>();
+        spec.put("driver", Values.text(driver));
+        spec.put("name", Values.text(name));
+        spec.put("settings", new Entries(machine));
+        spec.put("access", new Entries(access));
+        spec.put("ready", Values.bool(ready));
+        return new Entries(spec);
     }
 }

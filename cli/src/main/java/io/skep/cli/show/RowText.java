@@ -23,7 +23,7 @@ final class RowText {
         for (Row row : rows) {
             switch (row) {
                 case Row.Leaf(String sign, String name, String text, boolean replaces) ->
-                    line(column, sign, named(name, width) + coloured(text) + note(replaces) + comma(name));
+                    line(column, sign, name, width, coloured(text) + note(replaces) + comma(name));
                 case Row.Line(String sign, String text) -> line(column, sign, text);
                 case Row.Hidden(int count, String what) ->
                     line(
@@ -31,7 +31,7 @@ final class RowText {
                             " ",
                             paint.faint("# (" + count + " unchanged " + what + (count == 1 ? "" : "s") + " hidden)"));
                 case Row.Nest nest -> {
-                    line(column, nest.sign(), named(nest.name(), width) + nest.open() + note(nest.replaces()));
+                    line(column, nest.sign(), nest.name(), width, nest.open() + note(nest.replaces()));
                     write(nest.rows(), column + STEP);
                     line(column, nest.sign().isEmpty() ? "" : " ", nest.close() + comma(nest.name()));
                 }
@@ -40,8 +40,24 @@ final class RowText {
     }
 
     private void line(int column, String sign, String text) {
-        String margin = sign.isEmpty() ? " ".repeat(column + 1) : " ".repeat(column) + paint.sign(sign) + " ";
-        out.append((margin + text).stripTrailing()).append('\n');
+        line(column, sign, "", 0, text);
+    }
+
+    private void line(int column, String sign, String name, int width, String text) {
+        int start = out.length();
+        if (sign.isEmpty()) {
+            out.repeat(' ', column + 1);
+        } else {
+            out.repeat(' ', column).append(paint.sign(sign)).append(' ');
+        }
+        if (!name.isEmpty()) {
+            out.append(name).repeat(' ', width - name.length()).append(" = ");
+        }
+        out.append(text);
+        while (out.length() > start && Character.isWhitespace(out.charAt(out.length() - 1))) {
+            out.setLength(out.length() - 1);
+        }
+        out.append('\n');
     }
 
     private String coloured(String text) {
@@ -50,10 +66,6 @@ final class RowText {
 
     private String note(boolean replaces) {
         return replaces ? paint.red(" # forces replacement") : "";
-    }
-
-    private static String named(String name, int width) {
-        return name.isEmpty() ? "" : name + " ".repeat(width - name.length()) + " = ";
     }
 
     private static String comma(String name) {

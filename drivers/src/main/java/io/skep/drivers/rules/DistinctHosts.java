@@ -54,7 +54,11 @@ public final class DistinctHosts implements OrderRule {
 
     /** Behind other jumps the same address is another machine. */
     private static Optional<String> place(Entries spec) {
-        Entries access = Values.entriesOf(spec, "access");
+        return Values.textOf(Values.entriesOf(spec, "settings"), "address")
+                .map(address -> place(address, Values.entriesOf(spec, "access")));
+    }
+
+    private static String place(String address, Entries access) {
         long port = Values.longOf(access, "port").orElse(22L);
         StringBuilder way = new StringBuilder();
         for (Value each : Values.itemsOf(access, "jump")) {
@@ -65,6 +69,6 @@ public final class DistinctHosts implements OrderRule {
                                 .orElse("a jump"));
             }
         }
-        return Values.textOf(Values.entriesOf(spec, "settings"), "address").map(address -> address + ":" + port + way);
+        return address + ":" + port + way;
     }
 }

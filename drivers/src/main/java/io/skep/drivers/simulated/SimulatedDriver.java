@@ -38,6 +38,15 @@ public final class SimulatedDriver implements Driver, Powered {
     private static final Set<String> IMAGES = Set.of("debian-12", "debian-13", "ubuntu-24.04");
     private static final Set<String> RATES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
+    private static final Schema SETTINGS = Schema.of(
+            Attribute.optional("image", new Type.Text(), "The system on it: debian-12, debian-13, ubuntu-24.04.")
+                    .replacing(),
+            Attribute.optional("boot", new Type.Duration(), "How long until it answers; at once by default."),
+            Attribute.optional(
+                    "faults",
+                    new Type.MapOf(new Type.Number(false), false),
+                    "What goes wrong there, each with its rate from 0 to 1: fail, lose, late, cut, disk, reboot,"
+                            + " gone, skew, conflict, leader; and the seed that decides when."));
 
     @Override
     public String name() {
@@ -46,15 +55,7 @@ public final class SimulatedDriver implements Driver, Powered {
 
     @Override
     public Schema settings() {
-        return Schema.of(
-                Attribute.optional("image", new Type.Text(), "The system on it: debian-12, debian-13, ubuntu-24.04.")
-                        .replacing(),
-                Attribute.optional("boot", new Type.Duration(), "How long until it answers; at once by default."),
-                Attribute.optional(
-                        "faults",
-                        new Type.MapOf(new Type.Number(false), false),
-                        "What goes wrong there, each with its rate from 0 to 1: fail, lose, late, cut, disk, reboot,"
-                                + " gone, skew, conflict, leader; and the seed that decides when."));
+        return SETTINGS;
     }
 
     @Override
@@ -64,10 +65,12 @@ public final class SimulatedDriver implements Driver, Powered {
                 .filter(image -> !IMAGES.contains(image))
                 .ifPresent(image -> problems.add("There is no image \"" + image + "\"; there are "
                         + String.join(", ", new TreeSet<>(IMAGES)) + "."));
-        Values.entriesOf(settings, "faults").entries().keySet().stream()
-                .filter(fault -> !RATES.contains(fault))
-                .forEach(fault -> problems.add("There is no fault \"" + fault + "\"; there are "
-                        + String.join(", ", new TreeSet<>(RATES)) + "."));
+        for (String fault : Values.entriesOf(settings, "faults").entries().keySet()) {
+            if (!RATES.contains(fault)) {
+                problems.add("There is no fault \"" + fault + "\"; there are " + String.join(", ", new TreeSet<>(RATES))
+                        + ".");
+            }
+        }
         return problems;
     }
 

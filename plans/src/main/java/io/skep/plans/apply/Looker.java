@@ -157,9 +157,12 @@ public final class Looker {
             Instant start = setting.pace().now();
             setting.listener().on(new Event.LookStarted(address));
             try {
-                Target target = target(address);
+                Optional<Resource> resource = Optional.ofNullable(wanted.get(address));
+                Target target = target(address, resource);
                 Seen found = seen(address, target);
-                pin(address, target, found);
+                if (pins && resource.isPresent()) {
+                    pin(resource.get(), target, found);
+                }
                 return found;
             } catch (RuntimeException | Error failed) {
                 return new Seen.Unreachable("the look at " + address + " failed: " + Cause.of(failed));
@@ -185,14 +188,11 @@ public final class Looker {
                                     new Seen.Foreign("things of the kind " + type.kind() + " cannot be imported"));
         }
 
-        private void pin(Address address, Target target, Seen found) throws InterruptedException {
-            Resource resource = wanted.get(address);
-            if (pins && resource != null) {
-                Resource known = resource.with(sight.resolution().known(resource.spec()));
-                Pinned exactly = setting.types().of(address).pinned(sight, known, target, found);
-                if (!exactly.equals(Pinned.NOTHING)) {
-                    pinned.put(address, exactly);
-                }
+        private void pin(Resource resource, Target target, Seen found) throws InterruptedException {
+            Resource known = resource.with(sight.resolution().known(resource.spec()));
+            Pinned exactly = setting.types().of(resource.address()).pinned(sight, known, target, found);
+            if (!exactly.equals(Pinned.NOTHING)) {
+                pinned.put(resource.address(), exactly);
             }
         }
 
@@ -205,11 +205,11 @@ public final class Looker {
             seen.put(address, found);
         }
 
-        private Target target(Address address) {
+        private Target target(Address address, Optional<Resource> resource) {
             Optional<Recorded> recorded = Optional.ofNullable(state.resources().get(address));
             return new Target(
                     address.current(),
-                    Optional.ofNullable(wanted.get(address)).map(Resource::spec).map(sight.resolution()::known),
+                    resource.map(Resource::spec).map(sight.resolution()::known),
                     recorded.map(Recorded::spec),
                     recorded.map(Recorded::outputs).orElse(Entries.NONE));
         }

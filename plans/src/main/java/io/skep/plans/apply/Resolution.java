@@ -44,8 +44,8 @@ public final class Resolution {
             case Later(Value.Source source, var _) ->
                 resolving.resolve(source, this::output).orElse(value);
             case Secret(Value inner, Value.Source source) -> new Secret(bare(known(inner)), source);
-            case Masked _, Items _, Entries _, Text _, Numeric _, Bool _, Nothing _, Unique _ ->
-                within(value, this::known);
+            case Items _, Entries _ -> within(value, this::known);
+            case Masked _, Text _, Numeric _, Bool _, Nothing _, Unique _ -> value;
         };
     }
 
@@ -102,6 +102,9 @@ public final class Resolution {
 
     /** Most values hold nothing that waits or is secret: they are not copied. */
     private static Entries mapped(Entries entries, UnaryOperator<Value> each) {
+        if (entries.entries().isEmpty()) {
+            return entries;
+        }
         TreeMap<String, Value> changed = new TreeMap<>();
         entries.entries().forEach((key, value) -> {
             Value now = each.apply(value);

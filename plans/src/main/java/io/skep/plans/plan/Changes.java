@@ -18,8 +18,11 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.topology.Directions;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -42,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class Changes {
     private final Situation situation;
     private final SortedMap<Address, Change> changes = new TreeMap<>();
-    private final SortedMap<Address, Entries> specs = new TreeMap<>();
+    private final Map<Address, Entries> specs = new HashMap<>();
     private final SortedMap<Address, Diagnostic> problems = new TreeMap<>();
     private final Set<Address> remade = new HashSet<>();
     private final Set<Address> unclear = new HashSet<>();
@@ -100,7 +103,7 @@ final class Changes {
     }
 
     /** The wanted specs, with every later value that is known already. */
-    SortedMap<Address, Entries> specs() {
+    Map<Address, Entries> specs() {
         return specs;
     }
 
@@ -110,7 +113,7 @@ final class Changes {
     }
 
     private Change wanted(Address address, Entries spec, Resource resource) {
-        boolean shaken = resource.needs().stream().anyMatch(remade::contains);
+        boolean shaken = !Collections.disjoint(remade, resource.needs());
         return switch (situation.seen(address, spec)) {
             case Seen.Present(Entries values, var _) -> present(address, spec, values, resource);
             case Seen.Absent _ -> {

@@ -48,6 +48,11 @@ public record PlanOptions(
         return new PlanOptions(List.of(), List.of(), List.of(), mode, false, true);
     }
 
+    /** Whether some resources may be left out. */
+    boolean narrowed() {
+        return !targets.isEmpty() || !excludes.isEmpty();
+    }
+
     /** Whether everything is to be taken down. */
     public boolean destroy() {
         return mode == Mode.DESTROY;

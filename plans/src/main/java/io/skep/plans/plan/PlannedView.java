@@ -9,7 +9,6 @@ import io.skep.plans.state.Recorded;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,15 +23,15 @@ final class PlannedView implements Planned {
     private final Situation situation;
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
-    private final List<Address> addresses;
+    private final SortedSet<Address> addresses;
     /** By kind, once somebody asked: types ask for each of their resources. */
     private final Map<String, SortedSet<Address>> wanted = new HashMap<>();
 
-    PlannedView(Situation situation, SortedMap<Address, Entries> specs, SortedMap<Address, Change> changes) {
+    PlannedView(Situation situation, Map<Address, Entries> specs, SortedMap<Address, Change> changes) {
         this.situation = situation;
-        this.specs = new HashMap<>(specs);
+        this.specs = specs;
         this.changes = new HashMap<>(changes);
-        this.addresses = List.copyOf(situation.addresses());
+        this.addresses = situation.addresses();
     }
 
     @Override
@@ -41,12 +40,8 @@ final class PlannedView implements Planned {
     }
 
     private SortedSet<Address> wantedOf(String kind) {
-        TreeSet<Address> all = new TreeSet<>();
-        for (Address address : addresses) {
-            if (address.kind().equals(kind) && stays(address)) {
-                all.add(address);
-            }
-        }
+        TreeSet<Address> all = new TreeSet<>(Address.ofKind(kind, addresses));
+        all.removeIf(address -> !stays(address));
         return Collections.unmodifiableSortedSet(all);
     }
 

@@ -19,7 +19,6 @@ import io.skep.plans.topology.Directions;
 import io.skep.plans.topology.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,10 +83,7 @@ public final class Planner {
         }
         Situation situation = asked.wanting(changes.specs());
         SortedSet<Address> selected = Selection.of(situation, changes.all(), problems);
-        selected.stream()
-                .filter(each -> changes.problems().containsKey(each))
-                .forEach(each -> problems.add(
-                        changes.problems().getOrDefault(each, Diagnostic.error("Cannot be planned", each.toString()))));
+        only(changes.problems(), selected).values().forEach(problems::add);
         only(said, selected).values().forEach(each -> each.forEach(problems::add));
         if (problems.hasErrors()) {
             return new Planning(Optional.empty(), problems, new TreeMap<>(), state.outputs());
@@ -108,7 +104,8 @@ public final class Planner {
             Diagnostics problems,
             SortedMap<Address, List<Diagnostic>> refusals) {
         PlanOptions options = situation.options();
-        List<PlannedStep> steps = steps(situation, changes, only(changes.all(), selected), problems);
+        SortedMap<Address, Change> chosen = chosen(changes.all(), selected, options);
+        List<PlannedStep> steps = steps(situation, changes, chosen, problems);
         Notes notes = new Notes(situation, selected);
         List<JournalEntry> written = new ArrayList<>(moves.entries());
         written.addAll(notes.imports(changes.all()));
@@ -131,9 +128,9 @@ public final class Planner {
                 topology.digest(),
                 situation.state().lineage(),
                 situation.state().serial(),
-                only(situation.wanted(), selected),
+                chosen(situation.wanted(), selected, options),
                 Drift.of(situation, selected),
-                List.copyOf(only(changes.all(), selected).values()),
+                List.copyOf(chosen.values()),
                 steps,
                 fingerprints(situation, selected),
                 outputs(topology, options, changes),
@@ -178,7 +175,9 @@ public final class Planner {
 
     private static SortedMap<Address, String> imported(Situation situation, SortedSet<Address> selected) {
         TreeMap<Address, String> imported = new TreeMap<>();
-        selected.forEach(address -> situation.imported(address).ifPresent(id -> imported.put(address, id)));
+        situation.directions().imports().keySet().stream()
+                .filter(selected::contains)
+                .forEach(address -> situation.imported(address).ifPresent(id -> imported.put(address, id)));
         return imported;
     }
 
@@ -278,9 +277,15 @@ public final class Planner {
         return outputs;
     }
 
+    /** Where the options name nothing, everything is selected and need not be copied. */
+    private static <V> SortedMap<Address, V> chosen(
+            SortedMap<Address, V> all, SortedSet<Address> selected, PlanOptions options) {
+        return options.narrowed() ? only(all, selected) : all;
+    }
+
     private static <V> SortedMap<Address, V> only(SortedMap<Address, V> all, SortedSet<Address> selected) {
         TreeMap<Address, V> some = new TreeMap<>(all);
-        some.keySet().retainAll(new HashSet<>(selected));
+        some.keySet().retainAll(selected);
         return some;
     }
 }

@@ -70,7 +70,7 @@ record Situation(
     }
 
     /** The same with wanted specs that are known better. */
-    Situation wanting(SortedMap<Address, Entries> specs) {
+    Situation wanting(Map<Address, Entries> specs) {
         TreeMap<Address, Resource> resolved = new TreeMap<>(wanted);
         resolved.replaceAll((address, resource) -> resource.with(specs.getOrDefault(address, resource.spec())));
         return new Situation(resolved, state, seen, types, differ, resolving, options, directions);

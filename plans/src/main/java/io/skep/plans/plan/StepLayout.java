@@ -14,12 +14,12 @@ import io.skep.plans.state.Progress;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -58,21 +58,12 @@ final class StepLayout {
 
     /** Turns nodes into what a plan keeps. */
     List<PlannedStep> planned(List<Node> ordered) {
-        Set<String> last = new HashSet<>();
-        List<Address> all = new ArrayList<>(changes.keySet());
-        changes.keySet().forEach(address -> all.add(situation.former(address)));
-        all.forEach(address -> {
-            List<Node> own = web.steps(address);
-            if (!own.isEmpty()) {
-                last.add(own.getLast().id());
-            }
-        });
         return ordered.stream()
                 .map(node -> new PlannedStep(
                         node.id(),
                         node.step(),
                         web.before(node),
-                        last.contains(node.id()),
+                        web.steps(node.step().address()).getLast().id().equals(node.id()),
                         doing.getOrDefault(node.id(), Progress.CHANGING)))
                 .toList();
     }
@@ -169,12 +160,14 @@ final class StepLayout {
     private void orderByNeeds(Address address) {
         List<Node> make = making.getOrDefault(address, List.of());
         List<Node> remove = removing.getOrDefault(address, List.of());
-        TreeSet<Address> needs =
-                situation.wanted(address).map(Resource::needs).map(TreeSet::new).orElseGet(TreeSet::new);
-        needs.stream()
-                .filter(need -> !outlives(address, need) && type(address).waitsFor(planned.change(need)))
-                .forEach(need -> link(make, making.getOrDefault(need, List.of())));
-        for (Address need : situation.recorded(address).map(Recorded::needs).orElseGet(TreeSet::new)) {
+        SortedSet<Address> needs =
+                situation.wanted(address).map(Resource::needs).orElse(Collections.emptySortedSet());
+        for (Address need : needs) {
+            if (!outlives(address, need) && type(address).waitsFor(planned.change(need))) {
+                link(make, making.getOrDefault(need, List.of()));
+            }
+        }
+        for (Address need : situation.recorded(address).map(Recorded::needs).orElse(Collections.emptySortedSet())) {
             List<Node> removed = removing.getOrDefault(need, List.of());
             link(removed, remove);
             if (standing(address)) {

@@ -2,6 +2,7 @@ package io.skep.plans.resource;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +50,12 @@ public record Address(String module, String kind, String name, Optional<String> 
         String module = modules.isEmpty() ? "" : modules.substring(0, modules.length() - 1);
         return new Address(
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
+    }
+
+    /** A view of those among some addresses, in their natural order, that are of a kind. */
+    public static SortedSet<Address> ofKind(String kind, SortedSet<Address> addresses) {
+        // The kind is compared first, and no word lies between one and the same with a NUL behind it.
+        return addresses.subSet(of(kind, ""), of(kind + '\0', ""));
     }
 
     /** Whether it stands in a module, at whatever depth; a path without a key means all instances. */

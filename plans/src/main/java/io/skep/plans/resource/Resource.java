@@ -15,11 +15,13 @@ import java.util.TreeSet;
  */
 public record Resource(Address address, Entries spec, SortedSet<Address> needs, String place) {
     public Resource {
-        needs = Collections.unmodifiableSortedSet(new TreeSet<>(needs));
+        needs = needs.isEmpty()
+                ? Collections.emptySortedSet()
+                : Collections.unmodifiableSortedSet(new TreeSet<>(needs));
     }
 
     /** The same with another spec. */
     public Resource with(Entries other) {
-        return new Resource(address, other, needs, place);
+        return other.equals(spec) ? this : new Resource(address, other, needs, place);
     }
 }

@@ -25,7 +25,7 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
 
     private final Function<Expression, Optional<Value>> evaluation;
     private final Diagnostics diagnostics;
-    private final IdentityHashMap<Expression, Value> computed = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Value> computed = new IdentityHashMap<>(0);
 
     ComputedBlocks(Function<Expression, Optional<Value>> evaluation, Diagnostics diagnostics) {
         this.evaluation = evaluation;

@@ -171,7 +171,7 @@ public final class SchemaCheck {
 
     private void nested(
             Body body, Nested nested, String title, Range header, String prefix, Map<String, Value> values) {
-        List<Block> blocks = new ArrayList<>(body.blocks(nested.name()));
+        List<Block> blocks = body.blocks(nested.name());
         Optional<io.skep.plans.text.syntax.Attribute> computed =
                 nested.labelled().isEmpty() ? Optional.empty() : body.attribute(nested.name());
         computed.flatMap(evaluation::block).ifPresent(blocks::add);

@@ -61,8 +61,9 @@ final class BlockInstances {
         this.evaluation = evaluation;
         this.dependsOn = dependsOn;
         this.repetition = new Repetition(evaluation);
-        this.instances = new Lazy<>(title(), block.header(), evaluation, this::compute);
-        this.references = new Lazy<>(title(), block.header(), evaluation, () -> Optional.of(references()));
+        String title = title();
+        this.instances = new Lazy<>(title, block.header(), evaluation, this::compute);
+        this.references = new Lazy<>(title, block.header(), evaluation, () -> Optional.of(references()));
     }
 
     BlockType type() {
@@ -89,7 +90,9 @@ final class BlockInstances {
 
     /** The addresses of all instances; reports and fails where they cannot be told. */
     List<Address> addresses() {
-        return instances.get().stream().map(Instance::address).toList();
+        List<Address> addresses = new ArrayList<>();
+        instances.get().forEach(instance -> addresses.add(instance.address()));
+        return addresses;
     }
 
     /** The address of the instance with a key, written as in {@link Address#key}; fails like {@link #addresses}. */
@@ -160,9 +163,9 @@ final class BlockInstances {
             Optional<Decoded> decoded = body.find();
             found.forEach(evaluation::report);
             right &= decoded.isPresent() && complete.get() && !found.hasErrors();
-            TreeSet<Address> needs = new TreeSet<>(body.needs());
+            TreeSet<Address> needs = new TreeSet<>(declared);
             needs.addAll(turn.needs());
-            needs.addAll(declared);
+            needs.addAll(body.needs());
             decoded.ifPresent(values ->
                     computed.add(guided(new Instance(turn.address(), values, needs, Lifecycle.NONE), turn.scope())));
         }
@@ -183,7 +186,7 @@ final class BlockInstances {
 
     /** The instance with its lifecycle, whose expressions may refer to it as {@code self}. */
     private Instance guided(Instance instance, Scope inner) {
-        if (block.body().blocks(LifecycleReading.WORD).isEmpty()) {
+        if (!hasLifecycle()) {
             return instance;
         }
         Lazy<Lifecycle> lifecycle = new Lazy<>(
@@ -197,7 +200,14 @@ final class BlockInstances {
                 .orElse(instance);
     }
 
+    private boolean hasLifecycle() {
+        return !block.body().blocks(LifecycleReading.WORD).isEmpty();
+    }
+
     private Body bodyWithoutLifecycle() {
+        if (!hasLifecycle()) {
+            return block.body();
+        }
         List<Block> blocks = new ArrayList<>(block.body().blocks());
         blocks.removeIf(inner -> inner.type().equals(LifecycleReading.WORD));
         return new Body(block.body().attributes(), blocks, block.body().range());

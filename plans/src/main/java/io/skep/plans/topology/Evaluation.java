@@ -10,6 +10,7 @@ import io.skep.plans.text.syntax.Expression;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -61,27 +62,29 @@ final class Evaluation {
         }
     }
 
-    /** Begins to compute something; fails where that is already being computed, since it then needs itself. */
+    /** Reports that something is asked for while it is being computed; the result is to be thrown. */
+    EvaluationFailure circular(Lazy<?> lazy) {
+        List<Lazy<?>> circle = running.subList(running.indexOf(lazy), running.size());
+        String way = circle.stream()
+                .map(member -> member.title() + " (" + member.place() + ") -> ")
+                .collect(Collectors.joining());
+        report(Diagnostic.error(
+                "Circular reference",
+                "These need each other, so none of them can be computed: " + way + lazy.title() + ".",
+                lazy.place()));
+        return EvaluationFailure.reported();
+    }
+
+    /** Begins to compute something. */
     void begin(Lazy<?> lazy) {
-        int from = running.indexOf(lazy);
-        if (from >= 0) {
-            List<Lazy<?>> circle = running.subList(from, running.size());
-            String way = circle.stream()
-                    .map(member -> member.title() + " (" + member.place() + ") -> ")
-                    .collect(Collectors.joining());
-            report(Diagnostic.error(
-                    "Circular reference",
-                    "These need each other, so none of them can be computed: " + way + lazy.title() + ".",
-                    lazy.place()));
-            throw EvaluationFailure.reported();
-        }
         running.add(lazy);
         needs.push(new TreeSet<>());
     }
 
-    /** Ends what was begun last and gives the resources it needed. */
+    /** Ends what was begun last and gives the resources it needed, to be read only. */
     SortedSet<Address> end() {
         running.removeLast();
-        return needs.pop();
+        SortedSet<Address> needed = needs.pop();
+        return needed.isEmpty() ? Collections.emptySortedSet() : needed;
     }
 }

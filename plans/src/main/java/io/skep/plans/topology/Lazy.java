@@ -3,9 +3,9 @@ package io.skep.plans.topology;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.eval.EvaluationFailure;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Something that is computed when it is first asked for: a variable, a local value, the instances of a block. */
@@ -15,9 +15,10 @@ final class Lazy<T> {
     private final Range place;
     private final Evaluation evaluation;
     private final Supplier<Optional<T>> computation;
+    private boolean begun;
     private boolean done;
     private Optional<T> result = Optional.empty();
-    private SortedSet<Address> needs = new TreeSet<>();
+    private SortedSet<Address> needs = Collections.emptySortedSet();
 
     /**
      * @param title in messages: {@code local.workers}
@@ -60,6 +61,10 @@ final class Lazy<T> {
 
     private Optional<T> computed() {
         if (!done) {
+            if (begun) {
+                throw evaluation.circular(this);
+            }
+            begun = true;
             evaluation.begin(this);
             try {
                 result = computation.get();

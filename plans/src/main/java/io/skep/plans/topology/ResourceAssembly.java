@@ -23,6 +23,7 @@ final class ResourceAssembly {
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
     private final Gathered gathered = new Gathered();
     private final Map<Address, Range> places = new HashMap<>();
+    /** What stands for each instance that has no resource of its own address. */
     private final Map<Address, SortedSet<Address>> referredNeeds = new HashMap<>();
 
     ResourceAssembly(Evaluation evaluation, Beside beside) {
@@ -41,12 +42,7 @@ final class ResourceAssembly {
      */
     SortedMap<Address, Resource> resources() {
         TreeMap<Address, Resource> settled = new TreeMap<>(resources);
-        settled.replaceAll((address, resource) -> {
-            TreeSet<Address> needs = new TreeSet<>();
-            resource.needs().forEach(need -> settle(need, needs, new TreeSet<>()));
-            needs.remove(address);
-            return new Resource(address, resource.spec(), needs, resource.place());
-        });
+        settled.replaceAll((_, resource) -> isSettled(resource) ? resource : settled(resource));
         return settled;
     }
 
@@ -83,6 +79,22 @@ final class ResourceAssembly {
         return addresses;
     }
 
+    private boolean isSettled(Resource resource) {
+        for (Address need : resource.needs()) {
+            if (referredNeeds.containsKey(need) || need.equals(resource.address())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Resource settled(Resource resource) {
+        TreeSet<Address> needs = new TreeSet<>();
+        resource.needs().forEach(need -> settle(need, needs, new TreeSet<>()));
+        needs.remove(resource.address());
+        return new Resource(resource.address(), resource.spec(), needs, resource.place());
+    }
+
     private void settle(Address need, SortedSet<Address> into, SortedSet<Address> seen) {
         SortedSet<Address> behind = referredNeeds.get(need);
         if (places.containsKey(need) || behind == null) {
@@ -104,7 +116,6 @@ final class ResourceAssembly {
                 problems,
                 beside);
         List<Resource> asked = block.type().resources(item);
-        referredNeeds.put(instance.address(), asked.isEmpty() ? instance.needs() : addresses(asked));
         if (asked.isEmpty() && !instance.lifecycle().equals(Lifecycle.NONE)) {
             problems.error(
                     "Nothing to guard",
@@ -120,6 +131,9 @@ final class ResourceAssembly {
                 problems.error(
                         "Duplicate resource", resource.address() + " is already asked for at " + first + ".", place);
             }
+        }
+        if (!places.containsKey(instance.address())) {
+            referredNeeds.put(instance.address(), asked.isEmpty() ? instance.needs() : addresses(asked));
         }
         problems.forEach(evaluation::report);
     }

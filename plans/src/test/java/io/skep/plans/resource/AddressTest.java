@@ -26,6 +26,16 @@ class AddressTest {
     }
 
     @Test
+    void those_of_a_kind_are_found_in_all_modules_and_not_under_a_longer_word() {
+        TreeSet<Address> all = new TreeSet<>();
+        List.of("engine.a", "config.a", "config.z[3]", "module.m.config.b", "config_network.a", "conf.a")
+                .forEach(text -> all.add(Address.parse(text)));
+
+        assertThat(Address.ofKind("config", all)).hasToString("[config.a, config.z[3], module.m.config.b]");
+        assertThat(Address.ofKind("host", all)).isEmpty();
+    }
+
+    @Test
     void instances_of_count_are_ordered_as_numbers() {
         TreeSet<Address> ordered = new TreeSet<>(
                 List.of(Address.counted("host", "w", 10), Address.counted("host", "w", 2), Address.of("engine", "z")));

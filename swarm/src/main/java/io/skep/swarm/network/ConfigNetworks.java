@@ -98,15 +98,18 @@ public final class ConfigNetworks {
         for (Resource each : all) {
             resources.put(each.address(), placed(each, resources));
         }
-        resources.replaceAll((address, resource) -> {
-            Optional<String> from = Values.textOf(resource.spec(), NetworkDocument.CONFIG_FROM);
-            TreeSet<Address> needs = new TreeSet<>(resource.needs());
-            all.stream()
-                    .filter(each -> from.filter(name(each.address(), each.spec())::equals)
-                            .isPresent())
-                    .forEach(each -> needs.add(each.address()));
-            return address.kind().equals("network") ? needing(resource, needs) : resource;
-        });
+        resources.replaceAll(
+                (address, resource) -> address.kind().equals("network") ? configured(resource, all) : resource);
+    }
+
+    private static Resource configured(Resource network, List<Resource> all) {
+        Optional<String> from = Values.textOf(network.spec(), NetworkDocument.CONFIG_FROM);
+        TreeSet<Address> needs = new TreeSet<>(network.needs());
+        all.stream()
+                .filter(each ->
+                        from.filter(name(each.address(), each.spec())::equals).isPresent())
+                .forEach(each -> needs.add(each.address()));
+        return needing(network, needs);
     }
 
     private static Resource placed(Resource resource, Map<Address, Resource> resources) {

@@ -18,6 +18,11 @@ final class Templates {
 
     Expression quoted() {
         Token open = grammar.tokens.read();
+        // Nearly all strings are one piece of text.
+        if (grammar.tokens.at(TokenKind.TEXT) && grammar.tokens.second().kind() == TokenKind.QUOTE_CLOSE) {
+            String text = grammar.escapes.resolve(grammar.tokens.fullText(), grammar.tokens.read(), true);
+            return new Literal.Text(text, grammar.range(open, grammar.tokens.read()));
+        }
         List<Piece> pieces = Pieces.read(grammar, TokenKind.QUOTE_CLOSE, true, false);
         Token close = grammar.tokens.read();
         return unwrapped(pieces, grammar.range(open, close));

@@ -1,11 +1,16 @@
 package io.skep.plans.text.hcl;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The tokens and the place the parser has reached. Where line breaks mean nothing (inside parentheses and brackets) they are passed over. */
 final class Tokens {
     private final String text;
     private final Token[] tokens;
+    /** A file says the same few names again and again; its tree keeps each once. */
+    private final Map<String, String> words = new HashMap<>();
+
     private int next;
     private boolean heedsNewlines;
 
@@ -74,7 +79,9 @@ final class Tokens {
     }
 
     String written(Token token) {
-        return text.substring(token.start(), token.end());
+        String written = text.substring(token.start(), token.end());
+        String known = words.putIfAbsent(written, written);
+        return known == null ? written : known;
     }
 
     String fullText() {

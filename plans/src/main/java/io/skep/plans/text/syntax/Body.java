@@ -27,7 +27,7 @@ public record Body(List<Attribute> attributes, List<Block> blocks, Range range) 
         return Optional.empty();
     }
 
-    /** All blocks of that type, in the order written. */
+    /** All blocks of that type, in the order written; the list is the caller's own. */
     public List<Block> blocks(String type) {
         List<Block> found = new ArrayList<>();
         for (Block each : blocks) {

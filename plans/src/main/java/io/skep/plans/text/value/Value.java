@@ -122,7 +122,9 @@ public sealed interface Value {
         public static final Entries NONE = new Entries(new TreeMap<>());
 
         public Entries {
-            entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+            entries = entries.isEmpty()
+                    ? Collections.emptySortedMap()
+                    : Collections.unmodifiableSortedMap(new TreeMap<>(entries));
         }
 
         /** The entries of a plain map. */
