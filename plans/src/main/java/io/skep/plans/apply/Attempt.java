@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out one step, in a thread of its own: notes that it begins, does it, notes what became of it. */
+/** Carries out one step, in a thread of the executor's: notes that it begins, does it, notes what became of it. */
 final class Attempt {
     private static final int TRIES = 5;
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
@@ -95,7 +95,7 @@ final class Attempt {
 
     /**
      * Returns when the ends of all steps carried out so far are durable; where the journal fails, with the cause. Called by the executor
-     * where no other step begins at once, which would see to it.
+     * when a thread has found no step to go on with, whose beginning would have seen to it.
      */
     Optional<Throwable> settle() {
         try {

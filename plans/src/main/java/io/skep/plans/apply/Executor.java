@@ -3,19 +3,16 @@ package io.skep.plans.apply;
 import io.skep.plans.apply.Attempt.Ending;
 import io.skep.plans.plan.PlannedStep;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 
 /**
  * Carries out steps: each when everything before it is done, several at once up to a limit, never two with the same target. A failure
- * stops what comes after it and nothing else. Every decision is made in the calling thread; steps run in virtual threads. The work grows
- * with the number of steps and edges, not with their square.
+ * stops what comes after it and nothing else. Steps run in virtual threads; whoever ends one takes the next itself, and others are
+ * started only for what is ready beyond that, so that a chain wakes nobody. The work grows with the number of steps and edges, not with their square.
  */
 final class Executor {
     private final List<PlannedStep> steps;
@@ -24,9 +21,12 @@ final class Executor {
     private final Stop stop;
     private final Listener listener;
 
+    /** A permit for each thread that ended, and for each wish to stop. */
+    private final Semaphore news = new Semaphore(0);
+
+    // Guarded by this.
     private final ReadySteps ready;
-    private final BlockingQueue<Optional<Ending>> mail = new LinkedBlockingQueue<>();
-    private final Map<String, Thread> running = new HashMap<>();
+    private final Set<Thread> running = new HashSet<>();
     private final List<String> done = new ArrayList<>();
     private final List<Ending.Failed> failed = new ArrayList<>();
     private Optional<Throwable> unrecorded = Optional.empty();
@@ -47,16 +47,29 @@ final class Executor {
 
     /** Runs until nothing runs any more and nothing may begin. */
     Result run() {
-        stop.wakes(() -> mail.add(Optional.empty()));
+        stop.wakes(news::release);
+        boolean going = begin();
+        while (going) {
+            awaitNews();
+            going = goesOn();
+            // Here and not in a step's thread, which may have been interrupted.
+            attempt.settle().ifPresent(this::unrecorded);
+        }
+        return result();
+    }
+
+    private synchronized boolean begin() {
         heedStop();
         beginWhatMay();
-        while (!running.isEmpty()) {
-            next().ifPresent(this::ended);
-            heedStop();
-            if (!beginWhatMay() && mail.isEmpty()) {
-                attempt.settle().ifPresent(this::unrecorded);
-            }
-        }
+        return !running.isEmpty();
+    }
+
+    private synchronized boolean goesOn() {
+        heedStop();
+        return !running.isEmpty();
+    }
+
+    private synchronized Result result() {
         Set<String> ended = new HashSet<>(done);
         failed.forEach(each -> ended.add(each.step().id()));
         List<String> skipped = steps.stream()
@@ -67,45 +80,76 @@ final class Executor {
     }
 
     /** An interrupted caller wants an end at once. */
-    private Optional<Ending> next() {
+    private void awaitNews() {
         try {
-            return mail.take();
+            news.acquire();
+            news.drainPermits();
         } catch (InterruptedException impatient) {
             stop.ask();
             stop.ask();
-            return Optional.empty();
         }
     }
 
-    /** Whether any began. */
-    private boolean beginWhatMay() {
-        int before = running.size();
-        while (running.size() < limit && stop.asked() == 0 && unrecorded.isEmpty()) {
-            Optional<PlannedStep> next = ready.take();
+    private void beginWhatMay() {
+        while (running.size() < limit) {
+            Optional<PlannedStep> next = take();
             if (next.isEmpty()) {
-                break;
+                return;
             }
-            PlannedStep step = next.get();
-            Thread thread = Thread.ofVirtual().name(step.id()).unstarted(() -> carryOut(step));
-            running.put(step.id(), thread);
+            Thread thread = Thread.ofVirtual().unstarted(() -> work(next.get()));
             thread.start();
+            running.add(thread);
         }
-        return running.size() > before;
     }
 
-    private void carryOut(PlannedStep step) {
-        Ending ending = new Ending.BrokenOff(step);
+    private Optional<PlannedStep> take() {
+        return stop.asked() == 0 && unrecorded.isEmpty() ? ready.take() : Optional.empty();
+    }
+
+    private void work(PlannedStep first) {
         try {
-            ending = attempt.carryOut(step);
+            Optional<PlannedStep> next = Optional.of(first);
+            while (next.isPresent()) {
+                next = after(carryOut(next.get()));
+            }
         } catch (RuntimeException | Error bug) {
-            ending = new Ending.Unrecorded(step, bug);
+            unrecorded(bug);
         } finally {
-            mail.add(Optional.of(ending));
+            leave();
         }
+    }
+
+    private Ending carryOut(PlannedStep step) {
+        Thread.currentThread().setName(step.id());
+        try {
+            return attempt.carryOut(step);
+        } catch (RuntimeException | Error bug) {
+            return new Ending.Unrecorded(step, bug);
+        }
+    }
+
+    /** The step that this thread goes on with; without one it no longer counts as running. */
+    private synchronized Optional<PlannedStep> after(Ending ending) {
+        heedStop();
+        ended(ending);
+        Optional<PlannedStep> next = take();
+        if (next.isEmpty()) {
+            running.remove(Thread.currentThread());
+        } else {
+            // An interrupt that the last step left behind is not meant for the next: after one from here, none is
+            // taken.
+            Thread.interrupted();
+            beginWhatMay();
+        }
+        return next;
+    }
+
+    private synchronized void leave() {
+        running.remove(Thread.currentThread());
+        news.release();
     }
 
     private void ended(Ending ending) {
-        running.remove(ending.step().id());
         switch (ending) {
             case Ending.Done finished -> {
                 done.add(finished.step().id());
@@ -118,9 +162,9 @@ final class Executor {
         ready.release(ending.step());
     }
 
-    private void unrecorded(Throwable cause) {
+    private synchronized void unrecorded(Throwable cause) {
         unrecorded = unrecorded.or(() -> Optional.of(cause));
-        running.values().forEach(Thread::interrupt);
+        running.forEach(Thread::interrupt);
     }
 
     private void heedStop() {
@@ -129,7 +173,7 @@ final class Executor {
             listener.on(new Event.Stopping(running.size()));
         }
         if (asked > 1 && stopsHeeded < 2) {
-            running.values().forEach(Thread::interrupt);
+            running.forEach(Thread::interrupt);
         }
         stopsHeeded = asked;
     }

@@ -5,7 +5,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -43,9 +42,7 @@ public final class Facts {
      * of nodes that ask for all of them would cost their square.
      */
     public SortedMap<Address, Entries> ofKind(String kind) {
-        Address first = new Address("", kind, "", Optional.empty());
-        Address end = new Address("", kind + "\0", "", Optional.empty());
-        return Collections.unmodifiableSortedMap(outputs.subMap(first, end));
+        return Collections.unmodifiableSortedMap(outputs.subMap(Address.before(kind), Address.behind(kind)));
     }
 
     /** The resources of a kind that have a text under the name of an output; asked again, it costs as much as the answer is long. */

@@ -12,7 +12,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * The steps that may begin: everything before them is done and their target is free. Earlier in the plan goes first. Used by one thread.
+ * The steps that may begin: everything before them is done and their target is free. Earlier in the plan goes first. Used by one thread at a time.
  */
 final class ReadySteps {
     private final List<PlannedStep> steps;

@@ -40,7 +40,7 @@ final class PlannedView implements Planned {
     }
 
     private SortedSet<Address> wantedOf(String kind) {
-        TreeSet<Address> all = new TreeSet<>(Address.ofKind(kind, addresses));
+        TreeSet<Address> all = new TreeSet<>(addresses.subSet(Address.before(kind), Address.behind(kind)));
         all.removeIf(address -> !stays(address));
         return Collections.unmodifiableSortedSet(all);
     }

@@ -175,9 +175,11 @@ public final class Planner {
 
     private static SortedMap<Address, String> imported(Situation situation, SortedSet<Address> selected) {
         TreeMap<Address, String> imported = new TreeMap<>();
-        situation.directions().imports().keySet().stream()
-                .filter(selected::contains)
-                .forEach(address -> situation.imported(address).ifPresent(id -> imported.put(address, id)));
+        for (Address address : situation.directions().imports().keySet()) {
+            if (selected.contains(address)) {
+                situation.imported(address).ifPresent(id -> imported.put(address, id));
+            }
+        }
         return imported;
     }
 

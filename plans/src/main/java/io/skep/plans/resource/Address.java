@@ -2,7 +2,6 @@ package io.skep.plans.resource;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,10 +51,14 @@ public record Address(String module, String kind, String name, Optional<String> 
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
     }
 
-    /** A view of those among some addresses, in their natural order, that are of a kind. */
-    public static SortedSet<Address> ofKind(String kind, SortedSet<Address> addresses) {
-        // The kind is compared first, and no word lies between one and the same with a NUL behind it.
-        return addresses.subSet(of(kind, ""), of(kind + '\0', ""));
+    /** A bound that is ordered before all addresses of a kind, and behind those of the kinds before it. */
+    public static Address before(String kind) {
+        return of(kind, "");
+    }
+
+    /** The bound behind all addresses of a kind: no word lies between one and the same with a NUL at its end. */
+    public static Address behind(String kind) {
+        return before(kind + '\0');
     }
 
     /** Whether it stands in a module, at whatever depth; a path without a key means all instances. */

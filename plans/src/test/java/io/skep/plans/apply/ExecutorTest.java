@@ -11,7 +11,11 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,47 @@ class ExecutorTest {
         assertThat(bench.apply(plan).done())
                 .containsExactlyElementsOf(
                         plan.steps().stream().map(step -> step.id()).toList());
+    }
+
+    @Test
+    void what_one_step_makes_ready_begins_side_by_side() {
+        bench.parallelism = 3;
+        Asked asked = new Asked().thing("service.first");
+        List.of("a", "b", "c").forEach(name -> asked.thing("service." + name).needing("service.first"));
+        var plan = bench.plan(asked);
+        Phaser allThree = new Phaser(3);
+        bench.onEvent = event -> {
+            if (event instanceof Event.StepStarted(String id, var _) && id.matches("service.[abc]/1-make")) {
+                try {
+                    allThree.awaitAdvanceInterruptibly(allThree.arrive(), 1, TimeUnit.MINUTES);
+                } catch (InterruptedException | TimeoutException alone) {
+                    throw new IllegalStateException(id + " began without the others", alone);
+                }
+            }
+        };
+
+        Outcome outcome = bench.apply(plan);
+
+        assertThat(outcome.failed()).isEmpty();
+        assertThat(allThree.getPhase()).isEqualTo(1);
+    }
+
+    @Test
+    void an_interrupt_that_a_step_leaves_behind_does_not_reach_the_next() {
+        bench.parallelism = 1;
+        var plan = bench.plan(many(3));
+        List<Boolean> interrupted = new CopyOnWriteArrayList<>();
+        bench.onEvent = event -> {
+            if (event instanceof Event.StepStarted) {
+                interrupted.add(Thread.currentThread().isInterrupted());
+            } else if (event instanceof Event.StepDone) {
+                Thread.currentThread().interrupt();
+            }
+        };
+
+        bench.apply(plan);
+
+        assertThat(interrupted).hasSameSizeAs(plan.steps()).containsOnly(false);
     }
 
     @Test

@@ -9,12 +9,15 @@ import io.skep.plans.failure.StalePlan;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.fake.FakeFleet.Thing;
 import io.skep.plans.fake.FakeResolving;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +48,10 @@ class PlanFileTest {
 
     @Test
     void the_journal_names_a_plan_by_the_checksum_in_its_file() throws Exception {
-        PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
+        List<Value> numbers = Stream.of("1e20", "0.5", "1e-7", "1e99")
+                .<Value>map(Value.Numeric::spelled)
+                .toList();
+        PlanFile.write(file, bench.plan(asked().output("numbers", new Value.Items(numbers))), Bench.TYPES);
         String checksum = JsonMapper.shared().readTree(file).path("checksum").stringValue();
 
         bench.apply(PlanFile.read(file, Bench.TYPES));

@@ -31,8 +31,9 @@ class AddressTest {
         List.of("engine.a", "config.a", "config.z[3]", "module.m.config.b", "config_network.a", "conf.a")
                 .forEach(text -> all.add(Address.parse(text)));
 
-        assertThat(Address.ofKind("config", all)).hasToString("[config.a, config.z[3], module.m.config.b]");
-        assertThat(Address.ofKind("host", all)).isEmpty();
+        assertThat(all.subSet(Address.before("config"), Address.behind("config")))
+                .hasToString("[config.a, config.z[3], module.m.config.b]");
+        assertThat(all.subSet(Address.before("host"), Address.behind("host"))).isEmpty();
     }
 
     @Test

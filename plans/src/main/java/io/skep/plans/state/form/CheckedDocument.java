@@ -31,14 +31,14 @@ public record CheckedDocument(String content, List<Upgrade> upgrades, String rem
         JsonNode body = form.tree(record);
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("format_version", version());
-        document.put("checksum", checksum(version(), body, form));
+        document.put("checksum", checksum(version(), form.text(body)));
         document.set(content, body);
         return (form.readable(document) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** The checksum that the file of a record has in it. */
     public String checksum(Object record, StoredForm form) {
-        return checksum(version(), form.tree(record), form);
+        return checksum(version(), form.text(record));
     }
 
     /** The record a file holds, of whatever format so far; every kind of damage and a newer format is a {@link UserError} that names the file. */
@@ -49,7 +49,7 @@ public record CheckedDocument(String content, List<Upgrade> upgrades, String rem
         JsonNode document = parsed(bytes, file, form);
         int format = format(document, file);
         JsonNode body = document.path(content);
-        if (!document.path("checksum").asString("").equals(checksum(format, body, form)) || document.size() != 3) {
+        if (!document.path("checksum").asString("").equals(checksum(format, form.text(body))) || document.size() != 3) {
             throw damaged(file, "its checksum does not fit its content");
         }
         try {
@@ -86,14 +86,8 @@ public record CheckedDocument(String content, List<Upgrade> upgrades, String rem
         return new UserError(file + " is damaged: " + why + ". " + remedy);
     }
 
-    private String checksum(int format, JsonNode body, StoredForm form) {
-        JsonNode summed = body;
-        if (format > 1) {
-            ObjectNode versioned = JsonNodeFactory.instance.objectNode();
-            versioned.put("format_version", format);
-            versioned.set(content, body);
-            summed = versioned;
-        }
-        return "sha256:" + Sha256.hex(form.text(summed).getBytes(StandardCharsets.UTF_8));
+    private String checksum(int format, String body) {
+        String summed = format > 1 ? "{\"format_version\":" + format + ",\"" + content + "\":" + body + "}" : body;
+        return "sha256:" + Sha256.hex(summed.getBytes(StandardCharsets.UTF_8));
     }
 }
