@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Carries out steps: each when everything before it is done, several at once up to a limit, never two with the same target. A failure
@@ -24,7 +26,10 @@ final class Executor {
     /** A permit for each thread that ended, and for each wish to stop. */
     private final Semaphore news = new Semaphore(0);
 
-    // Guarded by this.
+    /** No monitor: C2 of Java 25.0.3 takes this object for one that no other thread sees, and leaves out the caller's locking. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // Guarded by the lock.
     private final ReadySteps ready;
     private final Set<Thread> running = new HashSet<>();
     private final List<String> done = new ArrayList<>();
@@ -48,28 +53,28 @@ final class Executor {
     /** Runs until nothing runs any more and nothing may begin. */
     Result run() {
         stop.wakes(news::release);
-        boolean going = begin();
+        boolean going = askLocked(this::begin);
         while (going) {
             awaitNews();
-            going = goesOn();
+            going = askLocked(this::goesOn);
             // Here and not in a step's thread, which may have been interrupted.
-            attempt.settle().ifPresent(this::unrecorded);
+            attempt.settle().ifPresent(cause -> doLocked(() -> unrecorded(cause)));
         }
         return result();
     }
 
-    private synchronized boolean begin() {
+    private boolean begin() {
         heedStop();
         beginWhatMay();
         return !running.isEmpty();
     }
 
-    private synchronized boolean goesOn() {
+    private boolean goesOn() {
         heedStop();
         return !running.isEmpty();
     }
 
-    private synchronized Result result() {
+    private Result result() {
         Set<String> ended = new HashSet<>(done);
         failed.forEach(each -> ended.add(each.step().id()));
         List<String> skipped = steps.stream()
@@ -110,12 +115,13 @@ final class Executor {
         try {
             Optional<PlannedStep> next = Optional.of(first);
             while (next.isPresent()) {
-                next = after(carryOut(next.get()));
+                Ending ending = carryOut(next.get());
+                next = askLocked(() -> after(ending));
             }
         } catch (RuntimeException | Error bug) {
-            unrecorded(bug);
+            doLocked(() -> unrecorded(bug));
         } finally {
-            leave();
+            doLocked(this::leave);
         }
     }
 
@@ -129,24 +135,41 @@ final class Executor {
     }
 
     /** The step that this thread goes on with; without one it no longer counts as running. */
-    private synchronized Optional<PlannedStep> after(Ending ending) {
+    private Optional<PlannedStep> after(Ending ending) {
         heedStop();
         ended(ending);
         Optional<PlannedStep> next = take();
         if (next.isEmpty()) {
             running.remove(Thread.currentThread());
         } else {
-            // An interrupt that the last step left behind is not meant for the next: after one from here, none is
-            // taken.
+            // What the last step left behind is not meant for the next; after an interrupt of ours there is none.
             Thread.interrupted();
             beginWhatMay();
         }
         return next;
     }
 
-    private synchronized void leave() {
+    private void leave() {
         running.remove(Thread.currentThread());
         news.release();
+    }
+
+    private <T> T askLocked(Supplier<T> question) {
+        lock.lock();
+        try {
+            return question.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void doLocked(Runnable act) {
+        lock.lock();
+        try {
+            act.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void ended(Ending ending) {
@@ -162,7 +185,7 @@ final class Executor {
         ready.release(ending.step());
     }
 
-    private synchronized void unrecorded(Throwable cause) {
+    private void unrecorded(Throwable cause) {
         unrecorded = unrecorded.or(() -> Optional.of(cause));
         running.forEach(Thread::interrupt);
     }
