@@ -34,7 +34,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- Tests with these tags need a Docker Engine, Go, half an hour and Alpine's package tool; the profile "lab" runs the first too, ./dev plugins and ./dev slow the next, and docs/systems.md tells of the last. -->
+    <!-- Tests with these tags need a Docker Engine, Go, an hour and Alpine's package tool; the profile "lab" runs the first too, ./dev plugins and ./dev slow the next, and docs/systems.md tells of the last. -->
     <tests.excluded>lab,plugins,slow,apk</tests.excluded>
     <!-- How many random simulated runs there are where nobody says it; the profile guarded has more. -->
     <tests.random.runs>500</tests.random.runs>

@@ -115,7 +115,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- Tests that must not wait for a processor: a kernel that runs as a process, and swarms under a client that is to be answered always. -->
+              <!-- Tests that must not wait for a processor: swarms under a client that is to be answered always. -->
               <execution>
                 <id>alone</id>
                 <goals>

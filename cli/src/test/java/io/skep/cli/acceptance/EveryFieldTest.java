@@ -12,12 +12,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The scenarios of all fields on the newest real engine there is, Debian sid's: what it refuses, drops or spells otherwise shows here. Services have no
  * tasks, but for those whose field is about them; that fields arrive in containers is {@link ServiceFieldsTest}'s.
+ * A node and the swarm are there once, so that their fields take many applies one after the other: those two are slow.
  */
 @Tag("lab")
 class EveryFieldTest extends FieldScenarios {
@@ -66,6 +68,20 @@ class EveryFieldTest extends FieldScenarios {
     @AfterAll
     static void nothing_is_left() throws InterruptedException {
         example.lab().removeAll();
+    }
+
+    @Test
+    @Tag("slow")
+    @Override
+    protected void of_a_node() throws IOException {
+        walkNode();
+    }
+
+    @Test
+    @Tag("slow")
+    @Override
+    protected void of_the_swarm() throws IOException, InterruptedException {
+        walkSwarm();
     }
 
     @Override

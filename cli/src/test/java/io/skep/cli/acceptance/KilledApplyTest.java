@@ -96,8 +96,18 @@ class KilledApplyTest {
         example.lab().removeAll();
     }
 
-    @RepeatedTest(10)
+    @RepeatedTest(4)
     void a_second_apply_converges_wherever_the_first_was_killed() throws InterruptedException {
+        killAndApplyAgain();
+    }
+
+    @RepeatedTest(10)
+    @Tag("slow")
+    void it_does_so_at_ten_more_moments() throws InterruptedException {
+        killAndApplyAgain();
+    }
+
+    private void killAndApplyAgain() throws InterruptedException {
         bare = bare.equals("m0") ? "w0" : "m0";
         String killed = killed();
 

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only hosts with a kernel of their own can show: virtual addresses, the routing mesh, encrypted overlays, a slow link, a clock. */
-@Tag("lab")
-@Tag("alone")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnKernelTest {

@@ -90,7 +90,12 @@ public abstract class FieldScenarios {
     }
 
     @Test
-    void of_a_node() throws IOException {
+    protected void of_a_node() throws IOException {
+        walkNode();
+    }
+
+    /** Round by round, on a third host. */
+    protected final void walkNode() throws IOException {
         for (List<Sample> round : rounds(samples("node", NodeType.BLOCK))) {
             alone(round, Map.of("role", "\"worker\""), """
                     host "three" {
@@ -105,7 +110,12 @@ public abstract class FieldScenarios {
     }
 
     @Test
-    void of_the_swarm() throws IOException, InterruptedException {
+    protected void of_the_swarm() throws IOException, InterruptedException {
+        walkSwarm();
+    }
+
+    /** Round by round, what a running swarm can change. */
+    protected final void walkSwarm() throws IOException, InterruptedException {
         authority("one");
         authority("two");
         List<Sample> changeable = samples("swarm", schema("swarm")).stream()
