@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Engines of another version, or with other settings, go through a simulated swarm of three managers and four workers. */
+/**
+ * Engines of another version, or with other settings, go through a simulated swarm of three managers and four workers. The service has a
+ * task for each node: of fewer, the order in which the nodes happened to join would say which have none.
+ */
 class UpgradesTest {
 
     private static final String TOPOLOGY = """
@@ -47,7 +50,7 @@ class UpgradesTest {
             }
             service "web" {
               image    = "nginx:1.27"
-              replicas = 5
+              replicas = 7
               update { order = "start-first" }
             }
             """;
@@ -157,7 +160,7 @@ class UpgradesTest {
         Left again = skep.type("apply", "-auto-approve");
 
         assertThat(stopped.exit()).isNotZero();
-        assertThat(stopped.out() + stopped.err()).contains("service web runs 4 of 5 tasks", "Nothing more is upgraded");
+        assertThat(stopped.out() + stopped.err()).contains("service web runs 6 of 7 tasks", "Nothing more is upgraded");
         assertThat(again.exit()).isNotZero();
         assertThat(restarted).isEmpty();
         assertThat(availabilities().stream().filter("drain"::equals)).hasSize(1);
@@ -250,7 +253,7 @@ class UpgradesTest {
                                     .asString("")
                                     .equals("running"))
                             .count();
-                    if (running < 5) {
+                    if (running < 7) {
                         belowFloor.add(running + " after " + act + " on " + place);
                     }
                 }
