@@ -1,8 +1,11 @@
 package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +34,8 @@ class RandomRunsTest {
     private static final long FIRST = Long.getLong("skep.seed", 1);
     private static final int ENOUGH = 3;
     private static final long TOLD = 10_000;
+    /** A run takes a fraction of a second. One that hangs is told with its seed and with where it waits. */
+    private static final Duration HUNG = Duration.ofMinutes(5);
 
     private final Queue<String> broken = new ConcurrentLinkedQueue<>();
     private final AtomicLong next = new AtomicLong(FIRST);
@@ -71,18 +76,24 @@ class RandomRunsTest {
                 seed = next.getAndIncrement()) {
             try {
                 Scenario scenario = series.scenarios().apply(seed);
-                Optional<Scenario.Violation> violation = scenario.play(name);
+                Optional<Scenario.Violation> violation = assertTimeoutPreemptively(HUNG, () -> scenario.play(name));
                 if (violation.isPresent()) {
                     broken.add(
                             report(seed, scenario.shrunk(name, violation.get().promise()), name));
                 }
             } catch (RuntimeException | Error bug) {
-                broken.add("seed " + seed + ": " + bug + " at " + List.of(bug.getStackTrace()) + "\n"
+                broken.add("seed " + seed + ": " + withCauses(bug)
                         + series.scenarios().apply(seed));
             }
             tell(series, done.incrementAndGet());
         }
         return null;
+    }
+
+    private static String withCauses(Throwable bug) {
+        StringWriter text = new StringWriter();
+        bug.printStackTrace(new PrintWriter(text));
+        return text.toString();
     }
 
     /** A million runs are long: who waits for them sees how far they are. */
