@@ -18,7 +18,6 @@
   </licenses>
 
   <modules>
-    <module>third-party/picocli</module>
     <module>plans</module>
     <module>drivers</module>
     <module>drivers/google</module>
@@ -34,12 +33,10 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- Tests with these tags need a Docker Engine, Go, an hour and Alpine's package tool; the profile "lab" runs the first too, ./dev plugins and ./dev slow the next, and docs/systems.md tells of the last. -->
+    <!-- docs/development.md explains the tags. -->
     <tests.excluded>lab,plugins,slow,apk</tests.excluded>
-    <!-- How many random simulated runs there are where nobody says it; the profile guarded has more. -->
-    <tests.random.runs>500</tests.random.runs>
-    <!-- How many classes are tested at once; the profile lab has more. -->
-    <tests.forks>1</tests.forks>
+    <!-- How many test classes of a module run at once. -->
+    <tests.forks>1C</tests.forks>
     <!-- Most tests are over before the second compiler pays; ./dev soak lets it work. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <tests.heap/>
@@ -301,9 +298,14 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.skep</groupId>
+        <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
-        <version>${project.version}</version>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli-codegen</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
 
       <dependency>
@@ -430,25 +432,39 @@
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
         </plugin>
+        <!-- bin/package.sh runs these two over all modules: each driver has its own versions of its libraries. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <projectType>application</projectType>
+            <includeProvidedScope>false</includeProvidedScope>
+            <outputFormat>json</outputFormat>
+            <outputDirectory>${maven.multiModuleProjectDirectory}/target/notices</outputDirectory>
+            <outputName>skep-${project.version}.cdx</outputName>
+            <outputReactorProjects>false</outputReactorProjects>
+            <skipAttach>true</skipAttach>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+          <configuration>
+            <excludedGroups>^io\.skep</excludedGroups>
+            <excludedScopes>test,provided</excludedScopes>
+            <failOnMissing>true</failOnMissing>
+            <force>true</force>
+            <fileTemplate>${maven.multiModuleProjectDirectory}/cli/packaging/src/third-party-notices.ftl</fileTemplate>
+            <outputDirectory>${maven.multiModuleProjectDirectory}/target/notices</outputDirectory>
+            <thirdPartyFilename>THIRD-PARTY-NOTICES.txt</thirdPartyFilename>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
-      <!-- Maven itself may run on an older JDK: whatever it runs on, JDK 25 compiles and tests. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.0</version>
@@ -468,6 +484,23 @@
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- What bin/stage.sh puts beside the jars of cli and of the drivers. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>runtime-jars</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
@@ -481,14 +514,65 @@
           <argLine>-XX:+UseSerialGC ${tests.compiler} ${tests.heap} -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <skep.home>${maven.multiModuleProjectDirectory}</skep.home>
-            <skep.runs.usual>${tests.random.runs}</skep.runs.usual>
+            <skep.installation>${maven.multiModuleProjectDirectory}/target/stage/skep</skep.installation>
           </systemPropertyVariables>
+          <!-- Tests and their children get no cloud identity. ./dev also removes every other variable of these clouds. -->
+          <excludedEnvironmentVariables>
+            <variable>AWS_ACCESS_KEY_ID</variable>
+            <variable>AWS_SECRET_ACCESS_KEY</variable>
+            <variable>AWS_SESSION_TOKEN</variable>
+            <variable>AWS_PROFILE</variable>
+            <variable>AWS_WEB_IDENTITY_TOKEN_FILE</variable>
+            <variable>AWS_CONTAINER_CREDENTIALS_FULL_URI</variable>
+            <variable>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</variable>
+            <variable>GOOGLE_APPLICATION_CREDENTIALS</variable>
+            <variable>DIGITALOCEAN_TOKEN</variable>
+            <variable>DIGITALOCEAN_ACCESS_TOKEN</variable>
+            <variable>OS_AUTH_URL</variable>
+            <variable>OS_CLOUD</variable>
+            <variable>CLOUDSTACK_KEY</variable>
+            <variable>CLOUDSTACK_SECRET</variable>
+            <variable>LINODE_TOKEN</variable>
+          </excludedEnvironmentVariables>
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            <NO_GCE_CHECK>true</NO_GCE_CHECK>
+            <AWS_CONFIG_FILE>${project.build.directory}/no-credentials</AWS_CONFIG_FILE>
+            <AWS_SHARED_CREDENTIALS_FILE>${project.build.directory}/no-credentials</AWS_SHARED_CREDENTIALS_FILE>
+            <CLOUDSDK_CONFIG>${project.build.directory}/no-credentials</CLOUDSDK_CONFIG>
+          </environmentVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- Maven itself may run on another JDK: whatever it runs on, JDK 25 compiles and tests. -->
+    <profile>
+      <id>other-jdk</id>
+      <activation>
+        <jdk>!25</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,26)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Everything that watches over the code; -Dquick leaves it out. -->
     <profile>
       <id>guarded</id>
@@ -497,9 +581,6 @@
           <name>!quick</name>
         </property>
       </activation>
-      <properties>
-        <tests.random.runs>10000</tests.random.runs>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -617,15 +698,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-
-    <profile>
-      <id>lab</id>
-      <properties>
-        <tests.excluded>plugins,slow,apk,alone</tests.excluded>
-        <!-- Whoever waits for hosts needs no processor. -->
-        <tests.forks>3</tests.forks>
-      </properties>
     </profile>
   </profiles>
 </project>

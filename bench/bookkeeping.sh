@@ -15,10 +15,11 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 "$home/skep" version >/dev/null # build first, if need be
-. "$home/cli/target/skep.start"
-"${java}c" -cp "$class_path" -d "$work/classes" "$home"/cli/src/test/java/io/skep/cli/idle/Idle{Skep,Step,Rule}.java
+installation=$home/cli/target/builds/$(cat "$home/cli/target/builds/current")
+"$installation/runtime/bin/javac" -cp "$installation/lib/*" -d "$work/classes" "$home"/cli/src/test/java/io/skep/cli/idle/Idle{Skep,Step,Rule}.java
 # The launcher itself, so that the JVM has the same options and start-up cache.
-idle_launcher=$(sed "s|\"\$class_path\" io.skep.cli.Main|\"\$class_path:$work/classes\" io.skep.cli.idle.IdleSkep|" "$home/skep")
+idle_launcher="skep_installation='$installation'
+$(sed "s|\"\$skep_class_path\" io.skep.cli.Main|\"\$skep_class_path:$work/classes\" io.skep.cli.idle.IdleSkep|" "$installation/libexec/launch.sh")"
 [[ $idle_launcher == *IdleSkep* ]] || stop "the launcher no longer starts skep as this bench expects"
 
 # applied NAME COMMAND...: adds "CPU-seconds journal-entries journal-bytes" of one apply to the file NAME.

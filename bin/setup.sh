@@ -64,7 +64,22 @@ find_jdk() {
             return
         fi
     done
-    stop "no JDK 25 was found in JAVA_HOME, on the PATH, in /usr/lib/jvm or in /opt. Please install one (package openjdk-25-jdk or temurin-25-jdk), or set JAVA_HOME to it."
+    JAVA_HOME=$("$home/bin/jdk.sh" --cached)
+    is_jdk_25 "$JAVA_HOME" || install_jdk
+    export JAVA_HOME
+    # That JDK has a list of CAs of its own. The system's also has those of a company's proxy.
+    if [ "${JAVA_HOME#/usr/lib/jvm/}" = "$JAVA_HOME" ]; then trust_store=/etc/ssl/certs/java/cacerts; fi
+}
+
+# The distribution's JDK where it has one and this user may install it, otherwise conda-forge's in the user's cache.
+install_jdk() {
+    refresh_package_lists
+    if [ "$(id -u)" -eq 0 ] && apt-cache policy openjdk-25-jdk-headless 2>/dev/null | grep -q ': 25'; then
+        install_packages "JDK 25, which builds and runs skep," openjdk-25-jdk-headless
+        JAVA_HOME=/usr/lib/jvm/java-25-openjdk-$(dpkg --print-architecture)
+    else
+        JAVA_HOME=$("$home/bin/jdk.sh") || exit 1
+    fi
 }
 
 # --- Maven ---
@@ -78,8 +93,16 @@ find_maven() {
     fi
     # Maven's own libraries call what JDK 25 warns about, and end their output with a reset of colours never set.
     MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djansi.noreset=true"
+    if [ -r "${trust_store:-}" ]; then MAVEN_OPTS="-Djavax.net.ssl.trustStore=$trust_store $MAVEN_OPTS"; fi
     export MAVEN_OPTS
 }
+
+# build_jars MAVEN-ARGUMENT...: every module's jar, and beside it the libraries that it needs now and no older ones.
+build_jars() (
+    cd "$home"
+    for built in ./*/target ./*/target/quick drivers/*/target drivers/*/target/quick; do rm -rf "$built/lib" "$built"/*.jar; done
+    mvn -B -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -T 1C package "$@"
+)
 
 # The tests compare with ssh and make keys with ssh-keygen.
 ready_ssh_client() {

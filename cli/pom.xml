@@ -30,8 +30,14 @@
       <artifactId>swarm</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.skep</groupId>
+      <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <!-- Generates the man pages; it is not shipped. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli-codegen</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -74,63 +80,23 @@
   </dependencies>
 
   <build>
-    <plugins>
-      <!-- What ./skep puts on the class path, beside the jar of this module. -->
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>runtime-jars</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
+    <resources>
+      <!-- For skep init -example. By name, so that no state, key or image of a run in the checkout is packed. -->
+      <resource>
+        <directory>../examples</directory>
+        <targetPath>io/skep/cli/init/examples</targetPath>
+        <includes>
+          <include>*/README.md</include>
+          <include>**/*.hcl</include>
+          <include>stack/*.compose.yaml</include>
+          <include>stack/password.txt</include>
+          <include>shop/production.skepvars</include>
+          <include>images/make-image.sh</include>
+        </includes>
+        <excludes>
+          <exclude>**/.skep/**</exclude>
+        </excludes>
+      </resource>
+    </resources>
   </build>
-
-  <profiles>
-    <!-- Thousands of random runs are long enough for the second compiler to pay. -->
-    <profile>
-      <id>guarded</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <properties>
-        <tests.compiler>-XX:+TieredCompilation</tests.compiler>
-      </properties>
-    </profile>
-    <profile>
-      <id>lab</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <!-- Tests that must not wait for a processor: swarms under a client that is to be answered always. -->
-              <execution>
-                <id>alone</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <groups>alone</groups>
-                  <excludedGroups>slow</excludedGroups>
-                  <forkCount>1</forkCount>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -12,6 +12,11 @@
   <name>skep provision</name>
   <description>What is done on one host over SSH.</description>
 
+  <properties>
+    <!-- Generating an RSA key takes seconds without the optimizing compiler. -->
+    <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.skep</groupId>

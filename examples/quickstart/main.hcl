@@ -1,4 +1,4 @@
-# Three hosts made on this machine's Docker Engine, an engine on each, one swarm, one service.
+# A three-node swarm whose hosts are containers on this machine, and a web server on every node.
 #
 #   ./skep -chdir=examples/quickstart apply
 
@@ -10,7 +10,7 @@ locals {
   workers = toset(["worker-1", "worker-2"])
 }
 
-# Made from Debian packages when it is missing: no registry is needed.
+# The service's image. It is built from Debian packages, so no registry is needed.
 archive "web" {
   file  = "images/web.tar"
   build = ["sh", "../images/make-image.sh", "images/web.tar", "web:1", "busybox-static"]
@@ -43,8 +43,9 @@ network "front" {
 
 service "web" {
   image         = "web:1"
-  args          = ["sh", "-c", "mkdir -p /www && hostname > /www/index.html && exec httpd -f -p 80 -h /www"]
-  replicas      = 2
+  args          = ["sh", "-c", "mkdir -p /www && echo Hello from $NODE > /www/index.html && exec httpd -f -p 80 -h /www"]
+  env           = { NODE = "{{.Node.Hostname}}" }
+  mode          = "global"
   networks      = [network.front]
   endpoint_mode = "dnsrr"
 
@@ -56,6 +57,11 @@ service "web" {
 }
 
 output "manager" {
-  description = "Where the swarm is reached"
+  description = "The address of the manager"
   value       = host.manager.address
+}
+
+output "try_it" {
+  description = "A command that fetches the service's page"
+  value       = "curl http://${host.manager.address}:8080/"
 }

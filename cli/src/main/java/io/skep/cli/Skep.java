@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import static io.skep.plans.remote.Command.quoted;
+
 import io.skep.cli.command.Keeping;
 import io.skep.cli.command.Surroundings;
 import io.skep.cli.command.Workspace;
@@ -99,7 +101,8 @@ public final class Skep {
     /** How to type skep again for the same folder, as in {@code ./skep -chdir=shop}. */
     public String typed() {
         String word = MachineStart.isDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
-        return chdir.toString().isEmpty() ? word : word + " -chdir=" + chdir;
+        String program = quoted(List.of(word));
+        return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoted(List.of(chdir.toString()));
     }
 
     /** A file as one types it where skep was started. */

@@ -53,15 +53,12 @@ class FileSizeTest {
 
     /** Our own Java files under {@code src/<part>} or, for "java", under any {@code src}; shortest first. */
     private List<Source> sources(String part) throws IOException {
-        try (Stream<Path> files = Files.walk(home)) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> home.relativize(file).toString().matches(".*\\bsrc/.*"))
-                    .filter(file -> !home.relativize(file).toString().matches(".*\\btarget/.*"))
-                    .filter(file -> part.equals("java") || file.toString().contains("/src/" + part + "/"))
-                    .map(this::measured)
-                    .sorted(Comparator.comparingInt(Source::lines))
-                    .toList();
-        }
+        return JavaSources.all().stream()
+                .filter(file -> home.relativize(file).toString().matches(".*\\bsrc/.*"))
+                .filter(file -> part.equals("java") || file.toString().contains("/src/" + part + "/"))
+                .map(this::measured)
+                .sorted(Comparator.comparingInt(Source::lines))
+                .toList();
     }
 
     private Source measured(Path file) {

@@ -54,6 +54,14 @@ public interface Driver {
         return List.of();
     }
 
+    /**
+     * What must be installed or started on the machine that runs skep before {@link #create} can work with these settings. Changes nothing: skep
+     * asks the user first. No other method of a driver may install anything on that machine.
+     */
+    default List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
+        return List.of();
+    }
+
     /** Makes the host, or completes it, and returns it as {@link #find} would see it: ready. */
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException;
 

@@ -12,36 +12,27 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Where drivers lie that are not among skep's own classes, a folder of jars for each: the user's, in {@code ~/.skep/drivers} or where
- * {@code SKEP_DRIVERS} says, and skep's own on the libraries of clouds, which are built at their first use. Every start asks for the names, so
- * nothing is loaded for these.
+ * Finds the drivers that are not on skep's class path. Each is a directory of jars: the user's are in {@code ~/.skep/drivers} or
+ * {@code SKEP_DRIVERS}, and those built on cloud SDKs ship in the installation. Listing the names loads no driver.
  *
- * @param users the folder that holds the user's drivers
- * @param ours names of those that skep builds
- * @param builds makes the jars of one of them and gives their folder
+ * @param users the directory of the user's drivers, which take precedence
+ * @param bundled the names of the drivers that ship with skep
+ * @param installed the directory of the bundled drivers; empty when skep is used as a library
  */
-record DriverFolders(Path users, List<String> ours, Builds builds) {
+record DriverFolders(Path users, List<String> bundled, Optional<Path> installed) {
 
-    /** What makes the jars of a driver. */
-    @FunctionalInterface
-    interface Builds {
-        Path folder(String name) throws IOException, InterruptedException;
-    }
+    private static final List<String> BUNDLED = List.of("aws", "google", "jclouds");
 
-    private static final List<String> OURS = List.of("aws", "google", "jclouds");
-
-    /** Those of this machine. */
     static DriverFolders ofThisMachine() {
         Path users = Optional.ofNullable(System.getenv("SKEP_DRIVERS"))
                 .filter(text -> !text.isBlank())
                 .map(Path::of)
                 .orElseGet(() -> Path.of(System.getProperty("user.home"), ".skep", "drivers"));
-        return new DriverFolders(users, OURS, new DriverBuild(System.getProperty("skep.home", "")));
+        return new DriverFolders(users, BUNDLED, Installation.resolve("drivers"));
     }
 
-    /** The names of all. */
     SortedSet<String> names() {
-        TreeSet<String> names = new TreeSet<>(ours);
+        TreeSet<String> names = new TreeSet<>(bundled);
         if (Files.isDirectory(users)) {
             try (Stream<Path> folders = Files.list(users)) {
                 folders.filter(Files::isDirectory)
@@ -53,22 +44,22 @@ record DriverFolders(Path users, List<String> ours, Builds builds) {
         return names;
     }
 
-    /** The driver of a name, loaded now; empty where no folder is called so. */
+    /** Loads a driver. Empty when no driver has that name. */
     Optional<Driver> load(String name) {
         Path own = users.resolve(name);
         if (Files.isDirectory(own)) {
             return Optional.of(LoadedDriver.of(name, own));
         }
-        if (!ours.contains(name)) {
+        if (!bundled.contains(name)) {
             return Optional.empty();
         }
-        try {
-            return Optional.of(LoadedDriver.of(name, builds.folder(name)));
-        } catch (IOException failed) {
-            throw new UserError("The driver \"" + name + "\" cannot be made ready: " + failed.getMessage());
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new UserError("The driver \"" + name + "\" was being made ready when skep was stopped.");
+        Path jars = installed
+                .orElseThrow(() -> new UserError("The driver \"" + name + "\" ships with an installed skep."
+                        + " Set the system property skep.installation to the directory of one."))
+                .resolve(name);
+        if (!Files.isDirectory(jars)) {
+            throw new UserError("The driver \"" + name + "\" is missing: " + jars + " does not exist. Reinstall skep.");
         }
+        return Optional.of(LoadedDriver.of(name, jars));
     }
 }

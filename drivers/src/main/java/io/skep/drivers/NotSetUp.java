@@ -3,8 +3,8 @@ package io.skep.drivers;
 import io.skep.plans.remote.RemoteException;
 
 /**
- * What a driver works with is not installed or not running on this machine, and create would set it up; or what it finds hosts by is not on
- * this machine. A host that no one has recorded can then not exist; of a recorded host nothing can be said.
+ * What a driver needs on this machine is missing: a program, a running engine or credentials. A host that is not in the state is then assumed not
+ * to exist, and a host that is in the state is unreachable.
  */
 public final class NotSetUp extends RemoteException {
     private static final long serialVersionUID = 1L;

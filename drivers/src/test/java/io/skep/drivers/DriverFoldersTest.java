@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
@@ -56,7 +57,7 @@ class DriverFoldersTest {
     private Path classes;
 
     @Test
-    void the_users_drivers_and_those_built_on_demand_are_known_by_name_without_being_loaded() throws Exception {
+    void the_users_drivers_and_the_bundled_ones_are_known_by_name_without_being_loaded() throws Exception {
         Files.createDirectories(folder.resolve("shed"));
 
         DriverFolders folders = folders("cloud");
@@ -82,10 +83,10 @@ class DriverFoldersTest {
     }
 
     @Test
-    void one_that_skep_builds_is_loaded_from_where_its_build_lies() throws Exception {
-        Path built = folder.resolve("built").resolve("shed");
-        jar(built, SHED);
-        DriverFolders folders = new DriverFolders(folder.resolve("none"), List.of("shed"), name -> built);
+    void a_bundled_driver_is_loaded_from_the_installation() throws Exception {
+        Path installed = folder.resolve("installed");
+        jar(installed.resolve("shed"), SHED);
+        DriverFolders folders = new DriverFolders(folder.resolve("none"), List.of("shed"), Optional.of(installed));
 
         assertThat(folders.load("shed")).map(Driver::name).contains("shed");
     }
@@ -104,18 +105,18 @@ class DriverFoldersTest {
     }
 
     @Test
-    void a_build_that_fails_is_told_for_the_driver() {
-        DriverFolders folders = new DriverFolders(folder, List.of("cloud"), name -> {
-            throw new IOException("no network");
-        });
-
-        assertThatThrownBy(() -> folders.load("cloud"))
+    void a_bundled_driver_that_is_missing_is_reported_by_name() {
+        assertThatThrownBy(() -> folders("cloud").load("cloud"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The driver \"cloud\" cannot be made ready: no network");
+                .hasMessage("The driver \"cloud\" is missing: " + folder.resolve("installed/cloud")
+                        + " does not exist. Reinstall skep.");
+        assertThatThrownBy(() -> new DriverFolders(folder, List.of("cloud"), Optional.empty()).load("cloud"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("skep.installation");
     }
 
-    private DriverFolders folders(String... ours) {
-        return new DriverFolders(folder, List.of(ours), name -> folder);
+    private DriverFolders folders(String... bundled) {
+        return new DriverFolders(folder, List.of(bundled), Optional.of(folder.resolve("installed")));
     }
 
     private void jar(Path into, String source) throws IOException {

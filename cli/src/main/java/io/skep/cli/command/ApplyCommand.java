@@ -18,7 +18,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(
+            names = "--auto-approve",
+            description = "Skip approval of the plan, and of what it needs installed on this machine.")
     private boolean approved;
 
     @Option(names = "--destroy", description = "Take everything down; the same as skep destroy.")
@@ -49,7 +51,7 @@ public final class ApplyCommand implements Callable<Integer> {
                     + " Give them to plan instead, or apply without a file.");
         }
         Plan plan = work.saved(typed);
-        return new Applying(work, options.shown(), true, !skipsPreflight)
+        return new Applying(work, options.shown(), approved, !skipsPreflight)
                 .apply(
                         plan,
                         work.resolving(plan),

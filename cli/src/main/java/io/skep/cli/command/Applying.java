@@ -58,17 +58,31 @@ final class Applying {
             return ExitCode.CHANGES;
         }
         String operation = destroy ? "destroy" : "apply";
+        LocalChanges local = LocalChanges.neededBy(plan);
+        local.announce(work.report());
         if (!approved && !new Question(work.skep().around(), shown).agrees(work, operation, plan)) {
             work.report().advice("Nothing was done.");
             return ExitCode.FAILED;
         }
-        return apply(plan, project.resolving(), operation);
+        return apply(plan, project.resolving(), operation, local);
     }
 
+    /** Applies a plan that needs no approval. Changes to this machine are not part of the plan, so they still need it. */
     ExitCode apply(Plan plan, Resolving resolving, String operation) throws InterruptedException {
+        LocalChanges local = LocalChanges.neededBy(plan);
+        local.announce(work.report());
+        if (!approved && !local.approvedBy(work.skep().around(), shown)) {
+            work.report().advice("Nothing was done.");
+            return ExitCode.FAILED;
+        }
+        return apply(plan, resolving, operation, local);
+    }
+
+    private ExitCode apply(Plan plan, Resolving resolving, String operation, LocalChanges local)
+            throws InterruptedException {
         Instant start = work.skep().around().pace().now();
         work.report().begins(plan);
-        Outcome outcome = carryOut(plan, resolving);
+        Outcome outcome = carryOut(plan, resolving, local);
         String took = Elapsed.inAll(
                 Duration.between(start, work.skep().around().pace().now()));
         SshConfig ssh = new SshConfig(work.skep());
@@ -95,11 +109,12 @@ final class Applying {
                 : outcome.missed().map(ExitCode::missed).orElse(ExitCode.PARTIAL);
     }
 
-    private Outcome carryOut(Plan plan, Resolving resolving) throws InterruptedException {
+    private Outcome carryOut(Plan plan, Resolving resolving, LocalChanges local) throws InterruptedException {
         Stop stop = new Stop();
         Interruption interruption = new Interruption(work.report().screen(), stop, Thread.currentThread());
         try (Signals _ = Signals.during(interruption::signal)) {
-            return new ApplyStory(work.setting(resolving, interruption), stop, preflight(interruption)).tell(plan);
+            Preflight preflight = local.before(preflight(interruption), work.report());
+            return new ApplyStory(work.setting(resolving, interruption), stop, preflight).tell(plan);
         }
     }
 

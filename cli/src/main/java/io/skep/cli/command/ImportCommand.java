@@ -55,7 +55,7 @@ public final class ImportCommand implements Callable<Integer> {
             return work.unplanned();
         }
         work.report().plan(planned.get(), work.knownOutputs());
-        return new Applying(work, options.shown(), true).apply(planned.get(), project.resolving(), "import");
+        return new Applying(work, options.shown(), false).apply(planned.get(), project.resolving(), "import");
     }
 
     private Address parsed() {

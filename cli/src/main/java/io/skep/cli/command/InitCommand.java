@@ -19,17 +19,21 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Spec;
 
-/** Writes a first topology for machines that are there. Connects to none of them and replaces no file. */
+/** Writes a first topology: an example, or one for existing machines. Connects to no machine and overwrites no file. */
 @Command(
         name = "init",
         description = {
-            "Write a topology for machines that are there: skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
-            "They are typed, or those of Vagrant (vagrant ssh-config | skep init -vagrant -), or of an Ansible inventory.",
-            "None of them is connected to, and no file is replaced."
+            "Write a first topology, from an example or for existing machines.",
+            "From an example: skep init -example quickstart",
+            "For existing machines: skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
+            "For Vagrant's machines: vagrant ssh-config | skep init -vagrant -",
+            "It connects to no machine and overwrites no file."
         })
 public final class InitCommand implements Callable<Integer> {
     private static final int MANY = 3;
@@ -37,6 +41,17 @@ public final class InitCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
     private Skep skep;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
+    private CommandSpec spec;
+
+    @Option(
+            names = "--example",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Write this example into the working directory. Without a name, list the examples.")
+    private @Nullable String example;
 
     @Parameters(arity = "0..*", paramLabel = "ADDRESS", description = "A machine: ssh://user@host:port, or user@host.")
     private final List<String> addresses = new ArrayList<>();
@@ -68,6 +83,13 @@ public final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (example != null) {
+            if (spec.commandLine().getParseResult().matchedArgs().size() > 1) {
+                throw new UserError("-example cannot be combined with addresses or other options of init.");
+            }
+            new InitExample(skep).run(example);
+            return ExitCode.SUCCESS.number();
+        }
         if (!out.endsWith(".hcl")) {
             throw new UserError("A topology is written in *.hcl, not in " + out + ".");
         }
@@ -76,8 +98,9 @@ public final class InitCommand implements Callable<Integer> {
         List<String> remarks = new ArrayList<>();
         List<Machine> machines = machines(remarks);
         if (machines.isEmpty()) {
-            throw new UserError("No machine is named. Type: skep init ssh://user@host, or skep init -vagrant FILE, or"
-                    + " skep init -ansible INVENTORY");
+            throw new UserError(
+                    "No machine is named. Run one of: skep init -example quickstart, skep init ssh://user@host,"
+                            + " skep init -vagrant FILE, skep init -ansible INVENTORY");
         }
         int first = managers > 0 ? managers : machines.size() < MANY ? 1 : MANY;
         if (first > machines.size()) {

@@ -69,6 +69,11 @@ public record Project(
         return new Project(topology, reader.policies(), problems.list(), reader.files(), resolving, reader);
     }
 
+    /** The same project, in whose plans every unknown value stays unknown. */
+    Project unresolved() {
+        return new Project(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
+    }
+
     /** For showing the lines that diagnostics are about. */
     public Sources sources() {
         return new ReadSources(files);

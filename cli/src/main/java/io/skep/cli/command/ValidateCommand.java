@@ -10,6 +10,8 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.DiagnosticText;
 import io.skep.plans.text.Severity;
 import io.skep.plans.text.Sources;
+import io.skep.plans.topology.Given;
+import io.skep.plans.topology.UnsetVariable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,15 +59,16 @@ public final class ValidateCommand implements Callable<Integer> {
     public Integer call() {
         Surroundings around = skep.around();
         Rooms rooms = around.rooms().get();
-        Project project = Project.read(skep, rooms, variables);
-        List<Diagnostic> problems = new ArrayList<>(project.allProblems(rooms));
+        Checked checked = check(rooms);
+        Project project = checked.project();
+        List<Diagnostic> problems = new ArrayList<>(checked.problems());
         Sources sources = project.sources();
         if (!noTests) {
             TestFiles found = TestFiles.read(skep.directory(), tests, List.of());
             problems.addAll(found.allProblems(project));
             sources = sources.or(found.sources());
         }
-        boolean valid = problems.stream().noneMatch(each -> each.severity() == Severity.ERROR);
+        boolean valid = valid(problems);
         if (json) {
             around.out().println(DiagnosticJson.document(problems, sources));
         } else {
@@ -77,5 +80,28 @@ public final class ValidateCommand implements Callable<Integer> {
             }
         }
         return (valid ? ExitCode.SUCCESS : ExitCode.FAILED).number();
+    }
+
+    private record Checked(Project project, List<Diagnostic> problems) {}
+
+    /** Variables without a value count as unknown, as in Terraform. Where that is not enough, as for a count, they are reported as missing. */
+    private Checked check(Rooms rooms) {
+        List<Given> given = new ArrayList<>(variables.given(skep.directory()));
+        Project project = Project.read(skep, rooms, List.copyOf(given));
+        List<UnsetVariable> unset = project.reader().unsetVariables();
+        if (!unset.isEmpty()) {
+            unset.forEach(variable -> given.add(variable.unknown()));
+            Project withUnknowns = Project.read(skep, rooms, given).unresolved();
+            List<Diagnostic> problems = new ArrayList<>(withUnknowns.allProblems(rooms));
+            if (valid(problems)) {
+                unset.forEach(variable -> problems.add(variable.warning()));
+                return new Checked(withUnknowns, problems);
+            }
+        }
+        return new Checked(project, project.allProblems(rooms));
+    }
+
+    private static boolean valid(List<Diagnostic> problems) {
+        return problems.stream().noneMatch(each -> each.severity() == Severity.ERROR);
     }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real managers that no other can unlock: the only one, and one that missed the end of the key. Each test goes on where the one before it ended. */
 @Tag("slow")
+@Tag("recovery")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AutolockedSwarmTest {

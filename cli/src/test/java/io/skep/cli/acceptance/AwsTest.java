@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The life of a swarm on instances of EC2, from {@code RunInstances} to services that have converged and back to nothing. EC2 is an imitation,
  * its instances are real hosts. Each test goes on where the one before it ended.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("clouds")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AwsTest {

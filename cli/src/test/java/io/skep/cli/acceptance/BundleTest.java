@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two real hosts without any package source become a swarm with a service, from bundles alone: one by an archive, the other by packages. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BundleTest {

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real engine that the plain docker command reaches over TLS, while its certificates end, are mended and made anew. */
-@Tag("lab")
+@Tag("slow")
+@Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CertificatesTest {
@@ -202,7 +203,7 @@ class CertificatesTest {
     }
 
     private static Path skep() {
-        return Path.of(System.getProperty("skep.home")).resolve("skep");
+        return Skep.LAUNCHER;
     }
 
     private Path files() {

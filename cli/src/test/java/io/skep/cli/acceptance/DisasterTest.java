@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * What can happen to a real swarm of three managers: two are lost for good and it goes on from the third; all are lost and it goes on
  * from a backup, on hosts with other addresses, whose tasks read their secret again.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("recovery")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DisasterTest {

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each of the {@link ComposeKinds} on a real engine, in the place of the one before. Their images cannot be had without a registry, so one more file
  * asks for no tasks: all else is sent, checked by the swarm and read back. Stacks whose tasks run are {@link StackTest}'s.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("fields")
 class EveryComposeFileTest {
     private static final Lab LAB = new Lab("every-compose");
     private static final Pattern SERVICE = Pattern.compile("(?m)^ *# service\\.[^_ ]+_(\\S+) will be created");

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * tasks, but for those whose field is about them; that fields arrive in containers is {@link ServiceFieldsTest}'s.
  * A node and the swarm are there once, so that their fields take many applies one after the other: those two are slow.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("fields")
 class EveryFieldTest extends FieldScenarios {
     private static final String FLEET = """
             skep { name = "every-field" }
@@ -71,14 +72,12 @@ class EveryFieldTest extends FieldScenarios {
     }
 
     @Test
-    @Tag("slow")
     @Override
     protected void of_a_node() throws IOException {
         walkNode();
     }
 
     @Test
-    @Tag("slow")
     @Override
     protected void of_the_swarm() throws IOException, InterruptedException {
         walkSwarm();

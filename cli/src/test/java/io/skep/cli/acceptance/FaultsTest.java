@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * What can go wrong on hosts: each fault is told with host and cause, and what the other hosts have done is kept. One
  * good host lives through all of it; each test mends what it broke.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("recovery")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FaultsTest {

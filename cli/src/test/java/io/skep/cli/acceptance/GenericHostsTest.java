@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The full-stack example on hosts that were there before, two of them with an engine, by changing its variables and
  * nothing else.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GenericHostsTest {
 

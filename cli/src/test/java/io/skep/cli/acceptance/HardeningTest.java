@@ -13,7 +13,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hardening = "cis"} on a real node of a swarm, beside one without. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HardeningTest {
 

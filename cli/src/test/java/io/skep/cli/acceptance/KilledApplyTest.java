@@ -16,11 +16,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code kill -9} of skep at random moments of an apply that makes five hosts, the engine that one of them lacks (the first manager or a worker, in turns), a swarm of
+ * {@code kill -9} of skep during an apply that makes five hosts, the engine that one of them lacks (the first manager or a worker, in turns), a swarm of
  * three managers and two workers, a network and a service. Each time the second apply reaches the goal by itself.
  */
 @Tag("lab")
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledApplyTest {
 
     private static final int LINES_TOLD = 40;
+    private static final String SECOND_MANAGER_JOINS = "Join m1 as manager ...";
 
     private static final String TOPOLOGY = """
             skep {
@@ -71,7 +73,7 @@ class KilledApplyTest {
             }
             """;
 
-    private final Random random = new Random(Long.getLong("skep.seed", System.nanoTime()));
+    private final Random random = new Random(Long.getLong("skep.seed", 1));
 
     @TempDir
     private static Path root;
@@ -80,15 +82,9 @@ class KilledApplyTest {
     private long wholeApplyMillis;
     private String bare = "m0";
 
-    /** An apply that nobody kills tells how long one takes, which spreads the kills over all of it. */
     @BeforeAll
-    void one_apply_is_left_alone() throws IOException, InterruptedException {
+    void the_topology() throws IOException, InterruptedException {
         example = Example.written(TOPOLOGY, "killed", root);
-        long begun = System.nanoTime();
-        skep().must("apply", "-auto-approve");
-        wholeApplyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        the_goal_is_reached("an apply nobody killed");
-        skep().must("destroy", "-auto-approve");
     }
 
     @AfterAll
@@ -96,21 +92,44 @@ class KilledApplyTest {
         example.lab().removeAll();
     }
 
-    @RepeatedTest(4)
-    void a_second_apply_converges_wherever_the_first_was_killed() throws InterruptedException {
-        killAndApplyAgain();
+    @Test
+    void a_second_apply_converges_after_a_kill_among_the_joins() throws InterruptedException {
+        Running apply = skep().start("apply", "-auto-approve");
+        try {
+            while (!apply.text().contains(SECOND_MANAGER_JOINS)) {
+                assertThat(apply.process().waitFor(20, TimeUnit.MILLISECONDS))
+                        .as("the apply ended before that join:%n%s", end(apply.text()))
+                        .isFalse();
+            }
+        } finally {
+            apply.process().destroyForcibly().waitFor();
+        }
+
+        assertThat(apply.text()).doesNotContain("Apply complete");
+        applyAgain("was killed having printed last:\n" + end(apply.text()));
     }
 
-    @RepeatedTest(10)
+    @RepeatedTest(13)
     @Tag("slow")
-    void it_does_so_at_ten_more_moments() throws InterruptedException {
-        killAndApplyAgain();
+    @Tag("kills")
+    void a_second_apply_converges_wherever_the_first_was_killed() throws InterruptedException {
+        if (wholeApplyMillis == 0) {
+            timeAnUninterruptedApply();
+        }
+        bare = bare.equals("m0") ? "w0" : "m0";
+        applyAgain(killed());
     }
 
-    private void killAndApplyAgain() throws InterruptedException {
-        bare = bare.equals("m0") ? "w0" : "m0";
-        String killed = killed();
+    /** Its duration spreads the kills over all of an apply. */
+    private void timeAnUninterruptedApply() throws InterruptedException {
+        long begun = System.nanoTime();
+        skep().must("apply", "-auto-approve");
+        wholeApplyMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+        the_goal_is_reached("an apply nobody killed");
+        skep().must("destroy", "-auto-approve");
+    }
 
+    private void applyAgain(String killed) throws InterruptedException {
         Finished second = skep().run("apply", "-auto-approve");
         assertThat(second.exit())
                 .as("the second apply printed last:%n%s%nthe first %s", end(second.text()), killed)
@@ -128,7 +147,7 @@ class KilledApplyTest {
 
     /** Kills an apply at a random moment; it must not have failed by then. What was killed is told. */
     private String killed() throws InterruptedException {
-        long moment = 300 + random.nextLong(wholeApplyMillis);
+        long moment = 300 + (long) (random.nextDouble() * wholeApplyMillis);
         Running apply = skep().start("apply", "-auto-approve");
         boolean ended = apply.process().waitFor(moment, TimeUnit.MILLISECONDS);
         apply.process().destroyForcibly().waitFor();

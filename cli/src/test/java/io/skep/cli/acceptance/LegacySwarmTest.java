@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The scenes of the guide to Swarm 0.2 on real engines, and the way from there to swarm mode. The image cannot be had without a registry: in its place
  * runs one that ends where it cannot read the certificates it is told of.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("cluster")
 class LegacySwarmTest {
 
     private static final String TOPOLOGY = """

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Skep under the name docker-machine, with a plugin whose machine is a real host: its engine is installed, reached after a new start, and upgraded. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MachinePluginTest {
 
@@ -66,7 +67,7 @@ class MachinePluginTest {
     void a_plugins_machine_gets_an_engine_and_keeps_it_until_it_goes() throws Exception {
         host = Example.written(HOST, "machine-plugin", root);
         host.skep().must("apply", "-auto-approve");
-        Files.createSymbolicLink(root.resolve("docker-machine"), Path.of(System.getProperty("skep.home"), "skep"));
+        Files.createSymbolicLink(root.resolve("docker-machine"), Skep.LAUNCHER);
         Path program = ShellPlugin.install(root, CLOUD);
         String address = host.lab().address("box");
 

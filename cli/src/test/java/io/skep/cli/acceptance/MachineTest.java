@@ -20,7 +20,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Skep under the name docker-machine, on a host that is there already; its engine is asked by the plain docker client. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MachineTest {
@@ -89,8 +90,7 @@ class MachineTest {
         host = Example.written(HOST, "machine-host", root);
         host.skep().must("apply", "-auto-approve");
         store = root.resolve("store");
-        program = Files.createSymbolicLink(
-                root.resolve("docker-machine"), Path.of(System.getProperty("skep.home"), "skep"));
+        program = Files.createSymbolicLink(root.resolve("docker-machine"), Skep.LAUNCHER);
     }
 
     @AfterAll

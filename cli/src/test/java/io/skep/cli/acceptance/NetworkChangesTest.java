@@ -17,7 +17,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Networks on a real engine: what they may be asked to be, changed under running services. */
-@Tag("lab")
+@Tag("slow")
+@Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NetworkChangesTest {

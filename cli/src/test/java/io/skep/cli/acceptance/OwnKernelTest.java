@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What only hosts with a kernel of their own can show: virtual addresses, the routing mesh, encrypted overlays, a slow link, a clock. */
 @Tag("slow")
+@Tag("kernels")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnKernelTest {

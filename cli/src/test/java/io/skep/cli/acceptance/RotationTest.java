@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Engines tell each other of tasks by gossip, and forget a node that is silent for seconds: the test runs alone, so that none waits that long
  * for a processor. A server that is to stop serves on until the news is everywhere, and a third service keeps each node in the network meanwhile.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("upgrades")
 @Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

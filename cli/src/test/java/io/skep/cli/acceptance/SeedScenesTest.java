@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * hosts and looked at with the plain docker client. The first eight scenes are of the talk on swarm mode of 2016, with its host and service
  * names, the others of the later slides. Each goes on where the one before it ended; busybox stands in for every image.
  */
-@Tag("lab")
+@Tag("slow")
+@Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SeedScenesTest {
@@ -476,8 +477,7 @@ class SeedScenesTest {
 
     private void become(String what, String before, String after) throws InterruptedException {
         example.edit(before, after);
-        String said = example.skep().must("apply", "-auto-approve");
-        assertThat(said).contains(what);
+        assertThat(example.skep().must("apply", "-auto-approve")).contains(what);
         nothingToDo();
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service with nearly every field on a real engine, jobs, and every way in which a service may end. */
-@Tag("lab")
+@Tag("slow")
+@Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ServiceFieldsTest {

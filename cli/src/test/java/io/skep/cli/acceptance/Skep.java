@@ -9,10 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The launcher {@code ./skep}, typed in a topology's folder. */
+/** An installed skep, run in the directory of a topology. */
 record Skep(Path folder, Map<String, String> environment) {
 
-    private static final Path HOME = Path.of(System.getProperty("skep.home"));
+    /** The launcher of the installation that ./dev staged for the tests. */
+    static final Path LAUNCHER = Path.of(System.getProperty("skep.installation"), "bin", "skep");
 
     Skep(Path folder) {
         this(folder, Map.of());
@@ -39,7 +40,7 @@ record Skep(Path folder, Map<String, String> environment) {
 
     private LocalCommand command(String... words) {
         List<String> all = new ArrayList<>();
-        all.add(HOME.resolve("skep").toString());
+        all.add(LAUNCHER.toString());
         all.addAll(List.of(words));
         return new LocalCommand(folder, environment, all);
     }

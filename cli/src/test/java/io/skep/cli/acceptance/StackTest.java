@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Compose file on a real engine: the plain docker client sees a stack like any other, and what leaves the file goes. */
-@Tag("lab")
+@Tag("slow")
+@Tag("services")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StackTest {

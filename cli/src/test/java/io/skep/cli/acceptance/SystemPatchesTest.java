@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real hosts of a swarm get the newer packages of their system and start anew, one after the other; in the end they are given back. */
-@Tag("lab")
+@Tag("slow")
+@Tag("upgrades")
 class SystemPatchesTest {
     private static final String MEMBER = """
               engine { on_destroy = "uninstall" }

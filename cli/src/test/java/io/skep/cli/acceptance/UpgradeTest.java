@@ -61,7 +61,10 @@ class UpgradeTest {
             host "manager" {
               for_each = toset(["m1", "m2", "m3"])
               name     = each.key
-              driver "lab" { system = "debian:trixie" }
+              driver "lab" {
+                system      = "debian:trixie"
+                with_engine = true
+              }
               engine { profile = engine.all }
               swarm  { role = "manager" }
             }
@@ -69,7 +72,10 @@ class UpgradeTest {
             host "worker" {
               for_each = toset(["w1", "w2"])
               name     = each.key
-              driver "lab" { system = "debian:trixie" }
+              driver "lab" {
+                system      = "debian:trixie"
+                with_engine = true
+              }
               engine { profile = engine.all }
               swarm  { role = "worker" }
             }
@@ -118,6 +124,7 @@ class UpgradeTest {
             newer = example.lab().offerNewerEngine(host);
         }
         assertThat(versions().values()).allMatch(version -> version.startsWith(OLD));
+        example.edit("version    = \"" + OLD + "\"", "version    = \"" + newer + "\"");
     }
 
     @AfterAll
@@ -127,6 +134,8 @@ class UpgradeTest {
 
     @Test
     @Order(1)
+    @Tag("slow")
+    @Tag("upgrades")
     void a_canary_that_breaks_is_taken_back_and_no_other_host_is_touched() throws Exception {
         // Only the older engine starts there.
         example.lab()
@@ -138,7 +147,6 @@ class UpgradeTest {
                                 + " && chmod +x /usr/local/sbin/only-26 && mkdir -p /etc/systemd/system/docker.service.d"
                                 + " && printf '[Service]\\nExecStartPre=/usr/local/sbin/only-26\\n'"
                                 + " > /etc/systemd/system/docker.service.d/99-breaks.conf");
-        example.edit("version    = \"" + OLD + "\"", "version    = \"" + newer + "\"");
 
         Finished stopped;
         List<Throwable> failures;

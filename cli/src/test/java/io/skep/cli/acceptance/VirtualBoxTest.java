@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From the real VBoxManage to a swarm, and back; what runs in place of its machines are the lab hosts of a {@link Hypervisor}. */
 @Tag("slow")
+@Tag("vms")
 class VirtualBoxTest {
     private static final Path HOME = Path.of(System.getProperty("skep.home"));
 

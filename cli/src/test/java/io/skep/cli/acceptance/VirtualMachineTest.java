@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * it goes the same way on every machine, and slowly: what skep says is shown while it runs. Each test goes on where the one before it ended.
  */
 @Tag("slow")
+@Tag("vms")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class VirtualMachineTest {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,16 +71,10 @@ class KilledEverywhereTest {
     /** Whether the process lived so long that it could be killed there. */
     private static boolean killed(String which, int at, String name, Queue<String> broken) throws Exception {
         Scenario scenario = at(which, at);
-        boolean killed = false;
-        try (Trial trial = new Trial(name)) {
-            for (Operation operation : scenario.operations()) {
-                trial.perform(operation);
-                killed |= trial.killed();
-            }
-        }
-        Optional<Scenario.Violation> violation = scenario.play(name);
+        AtomicBoolean killed = new AtomicBoolean();
+        Optional<Scenario.Violation> violation = scenario.play(name, () -> killed.set(true));
         violation.ifPresent(each -> broken.add(each + "\n" + scenario));
-        return killed;
+        return killed.get();
     }
 
     private static String before(String which) {

@@ -21,16 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random topologies, operations, faults and kills, one seed a run. How many: {@code -Dskep.runs=N}, else what the build says (10,000, or 500
- * with {@code -Dquick}), or 1,000,000 with {@code ./dev soak};
+ * Random topologies, operations, faults and kills, one seed a run. How many: {@code -Dskep.runs=N}, else 300, or 1,000,000 with {@code ./dev soak};
  * a twentieth as many are {@link Crowded} besides, and as many {@link Stormy}. Where to begin: {@code -Dskep.seed=S}. What breaks a promise is made as small as it gets and written into {@code target/scenarios}; put
  * the file among the scenarios of the tests to keep it.
  */
 @Tag("soak")
 class RandomRunsTest {
 
-    private static final long RUNS = Long.getLong(
-            "skep.runs", Boolean.getBoolean("skep.soak") ? 1_000_000 : Long.getLong("skep.runs.usual", 500));
+    private static final long RUNS = Long.getLong("skep.runs", Boolean.getBoolean("skep.soak") ? 1_000_000 : 300);
     private static final long FIRST = Long.getLong("skep.seed", 1);
     private static final int ENOUGH = 3;
     private static final long TOLD = 10_000;

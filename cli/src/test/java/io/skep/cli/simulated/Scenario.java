@@ -38,11 +38,20 @@ record Scenario(List<Operation> operations) {
 
     /** Lets it happen; the first promise that was broken. */
     Optional<Violation> play(String name) throws InterruptedException {
+        return play(name, () -> {});
+    }
+
+    /** The same, calling {@code onKill} after each operation that was killed. */
+    Optional<Violation> play(String name, Runnable onKill) throws InterruptedException {
         try (Trial trial = new Trial(name)) {
             List<Promise> promises = Promise.all();
             Shape wanted = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
             for (Operation operation : operations) {
-                Optional<Violation> violation = checked(promises, trial, trial.perform(operation));
+                Trial.Ending ending = trial.perform(operation);
+                if (trial.killed()) {
+                    onKill.run();
+                }
+                Optional<Violation> violation = checked(promises, trial, ending);
                 if (violation.isPresent()) {
                     return violation;
                 }

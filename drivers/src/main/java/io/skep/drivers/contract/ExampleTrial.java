@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Tries one of skep's examples with the launcher, as a user with credentials would, for a driver's test that has an imitation of its cloud. No host
- * answers there, so the hosts are made and nothing on them. Needs the property {@code skep.home}.
+ * answers there, so the hosts are made and nothing on them. Needs the properties {@code skep.home} and {@code skep.installation}.
  *
  * @param folder an empty one
  * @param environment credentials, and the way to the imitation
@@ -49,7 +49,7 @@ public record ExampleTrial(String example, Path folder, Map<String, String> envi
     private String typed(String... words) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(List.of("env", "SKEP_VAR_ssh_from=[\"198.51.100.7/32\"]"));
         environment.forEach((name, value) -> all.add(name + "=" + value));
-        all.addAll(List.of(System.getProperty("skep.home") + "/skep", "-chdir=" + folder));
+        all.addAll(List.of(System.getProperty("skep.installation") + "/bin/skep", "-chdir=" + folder));
         all.addAll(List.of(words));
         Output said = LocalProcess.quiet(all, Duration.ofMinutes(10)).run();
         assertThat(said.exit()).as(said.out() + said.err()).isZero();

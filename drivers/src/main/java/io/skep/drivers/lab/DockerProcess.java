@@ -20,7 +20,7 @@ final class DockerProcess implements Docker {
             return command.input().map(docker::fed).orElse(docker).run();
         } catch (IOException missing) {
             throw new NotSetUp("The docker command cannot be started (" + missing.getMessage()
-                    + "); install it with: apt-get install docker.io");
+                    + "); install it with: sudo apt-get install docker.io");
         }
     }
 }

@@ -6,7 +6,6 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,7 +17,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -31,10 +29,12 @@ final class HostImage {
     private static final Duration LIMIT = Duration.ofMinutes(20);
 
     private final Docker docker;
+    private final LocalMachine machine;
     private final ReentrantLock one = new ReentrantLock();
 
-    HostImage(Docker docker) {
+    HostImage(Docker docker, LocalMachine machine) {
         this.docker = docker;
+        this.machine = machine;
     }
 
     /** {@code skep-host:bookworm-0123456789ab}, {@code skep-host:trixie-own-0123456789ab}. */
@@ -84,9 +84,12 @@ final class HostImage {
         return !docker.need(LabCommands.hasImage(image)).isEmpty();
     }
 
-    private static void make(String image, LabSettings settings, Site site)
-            throws RemoteException, InterruptedException {
-        String from = settings.from().isPresent() ? settings.from().get() : usable(site);
+    private void make(String image, LabSettings settings, Site site) throws RemoteException, InterruptedException {
+        if (lacksBuilder(settings)) {
+            throw new NotSetUp("mmdebstrap, which builds the host image, is not installed."
+                    + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
+        }
+        String from = source(settings);
         site.say("Making the host image " + image
                 + (from.equals("packages") ? " from Debian packages" : " from " + settings.system())
                 + "; this takes about a minute, once");
@@ -118,23 +121,18 @@ final class HostImage {
         site.say("Made the host image " + image);
     }
 
-    /** From packages where that can be: it needs no registry. */
-    private static String usable(Site site) throws RemoteException, InterruptedException {
-        if (!"root".equals(System.getProperty("user.name"))) {
-            return "image";
-        }
-        if (!installed("mmdebstrap")) {
-            NotSetUp why = new NotSetUp("mmdebstrap, which makes the host image, is not installed; install it with: "
-                    + "apt-get install mmdebstrap debian-archive-keyring");
-            LabSetup.run(site, why);
-        }
-        return "packages";
+    boolean hasBaseImage(LabSettings settings) throws RemoteException, InterruptedException {
+        return present(name(settings.suite(), settings.kernel()));
     }
 
-    private static boolean installed(String program) {
-        String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        return List.of(path.split(File.pathSeparator)).stream()
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+    /** Whether building this image would need mmdebstrap, and it is not installed. */
+    boolean lacksBuilder(LabSettings settings) {
+        return source(settings).equals("packages") && !machine.has("mmdebstrap");
+    }
+
+    /** Root builds from packages by default, because that needs no registry. */
+    private String source(LabSettings settings) {
+        return settings.from().orElse(machine.root() ? "packages" : "image");
     }
 
     private static byte[] recipe() {

@@ -3,6 +3,7 @@ package io.skep.drivers.lab;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LocalSetup;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Powered;
@@ -30,6 +31,7 @@ public final class LabDriver implements Driver, Powered {
 
     private final Docker docker;
     private final SshGreeting greeting;
+    private final LocalMachine machine;
     private final HostImage images;
     private final Capabilities capabilities;
     private final Map<Place, Commons> shared = new ConcurrentHashMap<>();
@@ -41,9 +43,14 @@ public final class LabDriver implements Driver, Powered {
     }
 
     LabDriver(Docker docker, SshGreeting greeting) {
+        this(docker, greeting, LocalMachine.current());
+    }
+
+    LabDriver(Docker docker, SshGreeting greeting, LocalMachine machine) {
         this.docker = docker;
         this.greeting = greeting;
-        this.images = new HostImage(docker);
+        this.machine = machine;
+        this.images = new HostImage(docker, machine);
         this.capabilities = new Capabilities(docker);
     }
 
@@ -98,9 +105,34 @@ public final class LabDriver implements Driver, Powered {
         return ours;
     }
 
+    /** Only root can install anything. For other users, {@link #create} fails with the command to run. */
+    @Override
+    public List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
+        if (!machine.root()) {
+            return List.of();
+        }
+        LabSettings lab = LabSettings.of(settings);
+        List<LocalSetup> needed = new ArrayList<>();
+        boolean hasImage = false;
+        try {
+            containers(engine());
+            hasImage = images.hasBaseImage(lab);
+        } catch (NotSetUp missing) {
+            needed.add(
+                    machine.has("docker") && machine.has("dockerd") ? LabSetup.START_ENGINE : LabSetup.INSTALL_ENGINE);
+        } catch (RemoteException unreachable) {
+            // Installing nothing here would help. Create reports the failure for each host.
+            return List.of();
+        }
+        if (!hasImage && images.lacksBuilder(lab)) {
+            needed.add(LabSetup.INSTALL_IMAGE_BUILDER);
+        }
+        return needed;
+    }
+
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Engine engine = ready(site);
+        Engine engine = engine();
         LabSettings settings = LabSettings.of(site.settings());
         Containers containers = containers(engine);
         containers.refuseForeign(tag);
@@ -203,18 +235,6 @@ public final class LabDriver implements Driver, Powered {
         return known.orElseThrow();
     }
 
-    /** The engine, installed and started on this machine where it was not. */
-    private Engine ready(Site site) throws RemoteException, InterruptedException {
-        try {
-            Engine engine = engine();
-            containers(engine);
-            return engine;
-        } catch (NotSetUp missing) {
-            LabSetup.run(site, missing);
-            return engine();
-        }
-    }
-
     private Containers containers(Engine engine) throws RemoteException, InterruptedException {
         try {
             return Containers.list(docker);
@@ -222,7 +242,8 @@ public final class LabDriver implements Driver, Powered {
             throw missing;
         } catch (RemoteException failed) {
             if (engine.stopped()) {
-                throw new NotSetUp("No Docker Engine answers at " + engine.url() + ": " + failed.getMessage());
+                throw new NotSetUp("No Docker Engine answers at " + engine.url() + ": " + failed.getMessage()
+                        + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
             }
             throw failed;
         }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a lab host is like once it runs, seen through OpenSSH's own client. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 class RealHostTest {
 
     @TempDir

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /** The lab driver keeps the contract on a real engine. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 class RealLabTest extends PoweredContract {
 
     private final Docker docker = new DockerProcess();
@@ -40,7 +41,7 @@ class RealLabTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        String image = new HostImage(docker)
+        String image = new HostImage(docker, LocalMachine.current())
                 .ensure(LabSettings.of(sites().site(settings()).settings()), sites().site(settings()));
         docker.need(DockerCommand.of("create", "--name", Containers.nameFor(tag), image, "/bin/true"));
         return foreignNow(tag);

@@ -130,7 +130,13 @@ class RealPluginTest extends PoweredContract {
         String path = "PATH=" + PROGRAMS + ":" + System.getenv("PATH");
 
         Output plan = LocalProcess.quiet(
-                        List.of("env", path, home + "/skep", "-chdir=" + folder, "plan"), Duration.ofMinutes(10))
+                        List.of(
+                                "env",
+                                path,
+                                System.getProperty("skep.installation") + "/bin/skep",
+                                "-chdir=" + folder,
+                                "plan"),
+                        Duration.ofMinutes(10))
                 .run();
 
         assertThat(plan.out()).as(plan.err()).contains("Plan: 10 to add");

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
 /** The driver keeps the contract on the real QEMU, with machines that run and have no system on their disk. */
-@Tag("lab")
+@Tag("slow")
+@Tag("vms")
 class RealQemuTest extends DriverContract {
 
     private final Qemu qemu = new QemuProcess();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The driver keeps the contract on the real VBoxManage; only whether a machine runs is imitated, by {@code bin/virtualbox-powered.sh}. */
 @Tag("slow")
+@Tag("vms")
 class RealVirtualBoxTest extends PoweredContract {
     private static final String FOREIGN = "11111111-2222-3333-4444-555555555555";
 

@@ -32,6 +32,7 @@ public final class TopologyReader {
     private List<Policy> policies = List.of();
     private Optional<Expressions> expressions = Optional.empty();
     private SortedMap<String, List<Diagnostic>> refusals = new TreeMap<>();
+    private List<UnsetVariable> unset = List.of();
 
     /**
      * @param types every block there is, beside the language's own
@@ -61,6 +62,11 @@ public final class TopologyReader {
     /** What was said of each variable whose value a {@code validation} refused, in the topology read last. */
     public SortedMap<String, List<Diagnostic>> refusals() {
         return Collections.unmodifiableSortedMap(refusals);
+    }
+
+    /** The variables of the topology read last that have neither a value nor a default, except sensitive ones. */
+    public List<UnsetVariable> unsetVariables() {
+        return unset;
     }
 
     /** Expressions about the topology of a folder, or about nothing where there is none. */
@@ -138,6 +144,7 @@ public final class TopologyReader {
         policies = evaluation.policies();
         expressions = Optional.of(evaluation.expressions());
         refusals = evaluation.refusals();
+        unset = UnsetVariable.among(declarations.variables(), settings.keySet());
         return topology;
     }
 

@@ -78,6 +78,7 @@ class OtherSystemsTest {
     }
 
     @Tag("slow")
+    @Tag("systems")
     @ParameterizedTest
     @EnumSource(names = "ALPINE", mode = EnumSource.Mode.EXCLUDE)
     void the_real_tools_do_as_they_are_told(Played played) throws Exception {

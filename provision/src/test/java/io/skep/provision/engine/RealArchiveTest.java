@@ -28,7 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine from an archive of its programs on one real host, told in order. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealArchiveTest {
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An installation on a real host that is kept waiting, or loses its connection, ends whole in one run. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 class RealDisturbanceTest {
     private static final Address ENGINE = Address.of("engine", "real");
 

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine on a real host that was just made: its mirror fails first, then cloud-init is still at work with apt. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealFreshHostTest {
 

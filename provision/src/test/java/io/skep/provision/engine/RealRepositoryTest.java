@@ -31,7 +31,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repository as Docker's own, on one host, and an engine from it on another: refused as long as anything is wrong with it, then moved to and upgraded. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealRepositoryTest {
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An engine that runs as a user on one real host, and then as root, told in order. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealRootlessTest {
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The same engine block on real hosts of several systems; the usual one has {@link RealEngineTest}. */
-@Tag("lab")
+@Tag("slow")
+@Tag("systems")
 class RealSystemsTest {
 
     private static final Address ENGINE = Address.of("engine", "real");

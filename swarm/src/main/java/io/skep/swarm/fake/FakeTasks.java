@@ -15,6 +15,9 @@ final class FakeTasks {
     /** The process that every task of the fake is. */
     private static final long PROCESS = 4711;
 
+    /** Docker's default for how many tasks a slot keeps, the current one included. */
+    private static final int HISTORY = 5;
+
     private final FakeStore store;
     private final Set<String> lacking = new HashSet<>();
     private String favourite = "";
@@ -116,9 +119,20 @@ final class FakeTasks {
                             ? task.path("NodeID").asString("").equals(node)
                             : task.path("Slot").asInt(0) == place);
             if (!there) {
+                pruneHistory(service, place, node);
                 start(service, place, node, job);
             }
         }
+    }
+
+    /** Without this, a service whose tasks keep failing makes every request slower than the one before. */
+    private void pruneHistory(ObjectNode service, int slot, String node) {
+        List<ObjectNode> ended = mine(service).stream()
+                .filter(task -> task.path("DesiredState").asString("").equals("shutdown"))
+                .filter(task -> task.path("Slot").asInt(0) == slot)
+                .filter(task -> slot > 0 || task.path("NodeID").asString("").equals(node))
+                .toList();
+        ended.reversed().stream().skip(HISTORY - 1).forEach(task -> store.remove("tasks", FakeStore.idOf(task)));
     }
 
     private void start(ObjectNode service, int slot, String node, boolean job) {

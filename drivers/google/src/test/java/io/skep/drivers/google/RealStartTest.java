@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script of a first start on a real Debian, with what Google's agent does there done by hand. */
-@Tag("lab")
+@Tag("slow")
+@Tag("clouds")
 class RealStartTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

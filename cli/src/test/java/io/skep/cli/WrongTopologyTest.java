@@ -1,20 +1,20 @@
-package io.skep.cli.acceptance;
+package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.acceptance.LocalCommand.Finished;
+import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is wrong in a topology's text is told with its place, whatever the spelling, and nothing is begun. */
-@Tag("lab")
 class WrongTopologyTest {
 
     @TempDir
@@ -52,13 +52,13 @@ class WrongTopologyTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakes")
     void is_told_with_its_place_and_nothing_is_begun(String mistake, String file, String text, List<String> told)
-            throws IOException, InterruptedException {
+            throws IOException {
         Files.writeString(folder.resolve(file), text);
 
-        Finished apply = new Skep(folder).run("apply", "-auto-approve");
+        Left apply = new SimulatedSkep(folder, new FakePace()).type("apply", "-auto-approve");
 
-        assertThat(apply.exit()).as(apply.text()).isEqualTo(1);
-        assertThat(apply.text()).as(mistake).contains(told);
+        assertThat(apply.exit()).as(apply.err()).isEqualTo(1);
+        assertThat(apply.err()).as(mistake).contains(told);
         assertThat(folder.resolve(".skep/state.json")).doesNotExist();
     }
 }

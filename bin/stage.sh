@@ -1,0 +1,88 @@
+#!/bin/sh
+# Lays out an installation of skep from the jars that Maven built. Does nothing if DESTINATION was staged from the same inputs.
+# usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink
+#   BUILD-DIRECTORY  of each module: target, or target/quick
+#   link             runtime/ is a symbolic link to JAVA_HOME
+#   jlink            runtime/ is a Java runtime of its own
+set -eu
+usage="usage: bin/stage.sh BUILD-DIRECTORY DESTINATION link|jlink"
+built=${1:?$usage} stage=${2:?$usage} runtime=${3:?$usage}
+home=$(cd "$(dirname "$0")/.." && pwd)
+launcher=$home/cli/packaging/src/launcher
+drivers="aws google jclouds"
+
+say() { printf 'skep: %s\n' "$*" >&2; }
+
+fingerprint() {
+    echo "$runtime $JAVA_HOME"
+    for module in cli $(for driver in $drivers; do echo "drivers/$driver"; done); do
+        (cd "$home/$module/$built" && cksum ./*.jar lib/*.jar)
+    done
+    cat "$JAVA_HOME/release" "$0" "$launcher"/* "$home/bin/setup.sh" "$home/bin/lab-setup.sh" | cksum
+}
+
+copy_files() {
+    mkdir -p "$stage/bin" "$stage/lib" "$stage/libexec" "$stage/cache"
+    cp "$launcher/skep" "$stage/bin"
+    cp "$launcher"/*.sh "$home/bin/setup.sh" "$home/bin/lab-setup.sh" "$stage/libexec"
+    cp "$home/cli/$built"/cli-*.jar "$home/cli/$built"/lib/*.jar "$stage/lib"
+    (cd "$stage/lib" && printf '%s\n' cli-*.jar && cd "$home/cli/$built/lib" && printf '%s\n' *.jar) >"$stage/lib/classpath"
+    for driver in $drivers; do
+        mkdir -p "$stage/drivers/$driver"
+        cp "$home/drivers/$driver/$built"/*.jar "$home/drivers/$driver/$built"/lib/*.jar "$stage/drivers/$driver"
+    done
+}
+
+# All of Java SE, because users' drivers run on this runtime too.
+link_runtime() {
+    say "linking the Java runtime"
+    "$JAVA_HOME/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --output "$stage/runtime" \
+        --no-header-files --no-man-pages --strip-java-debug-attributes --add-modules \
+        java.se,jdk.charsets,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs >&2
+    # jlink copies this machine's trusted certificates. An installed skep trusts those of the machine that it runs on.
+    rm -f "$stage/runtime/lib/security/cacerts"
+    security=$stage/runtime/conf/security/java.security
+    providers=$(grep -c '^security\.provider\.[0-9]' "$security")
+    printf '\n%s\n%s\n' "security.provider.$((providers + 1))=io.skep.cli.runtime.SystemRootsProvider" \
+        "ssl.TrustManagerFactory.algorithm=SystemRoots" >>"$security"
+}
+
+# Profiles in a cache make the JVM begin by compiling, which no command earns back. Cached adapters are machine code for
+# this processor, and crash the JVM on another.
+create_cache() {
+    mkdir "$work/$1"
+    "$stage/runtime/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching \
+        -XX:AOTCacheOutput="$stage/cache/$1.aot" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 \
+        -cp "$class_path" io.skep.cli.WarmUp "$1" "$home" "$work/$1" >"$work/$1.log" 2>&1 || {
+        tail -n 5 "$work/$1.log" >&2
+        say "the start-up cache \"$1\" could not be created: skep works, but starts more slowly"
+    }
+}
+
+inputs=$(fingerprint)
+[ "$inputs" != "$(cat "$stage/.inputs" 2>/dev/null)" ] || exit 0
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+rm -rf "$stage"
+copy_files
+class_path=
+while read -r jar; do class_path=$class_path${class_path:+:}$stage/lib/$jar; done <"$stage/lib/classpath"
+
+case $runtime in
+link) ln -s "$JAVA_HOME" "$stage/runtime" ;;
+jlink) link_runtime ;;
+*) say "$usage" && exit 2 ;;
+esac
+
+say "creating the start-up caches"
+"$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$class_path" io.skep.cli.start.LinkAhead \
+    "$stage"/lib/cli-*.jar "$stage"/lib/plans-*.jar "$stage"/lib/drivers-*.jar "$stage"/lib/provision-*.jar "$stage"/lib/swarm-*.jar
+# A cache is valid only for jars with the modification times that it saw, and packages give every file the build's timestamp.
+timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$home/pom.xml")
+touch -d "$timestamp" "$stage"/lib/*.jar
+(create_cache version && create_cache validate) &
+create_cache skep
+wait $!
+# Whatever the builder's umask, every user may run an installation.
+chmod -R u+w,go+rX,go-w "$stage"
+echo "$inputs" >"$stage/.inputs"

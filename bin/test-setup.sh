@@ -1,0 +1,89 @@
+# shellcheck shell=bash
+# What tests need around them: a clean environment, programs, host images and an installation of skep. Sourced by ./dev.
+
+# Removes what would let a test act as the developer, or change what skep does in it. pom.xml turns off metadata services.
+clean_environment() {
+    unset "${!AWS_@}" "${!AZURE_@}" "${!CLOUDSDK_@}" "${!CLOUDSTACK_@}" "${!DIGITALOCEAN_@}" "${!GCE_@}" "${!GCLOUD_@}" \
+        "${!GOOGLE_@}" "${!HCLOUD_@}" "${!LINODE_@}" "${!OS_@}" "${!MACHINE_@}" "${!PG@}" SSH_AUTH_SOCK
+    local name
+    for name in "${!SKEP_@}"; do
+        case $name in
+        SKEP_MOTO | SKEP_CONDA_FORGE) ;;
+        *) unset "$name" ;;
+        esac
+    done
+}
+
+prepare_fast_tests() {
+    clean_environment
+    find_jdk
+    find_maven
+    ready_ssh_client
+    ready_key_reader
+}
+
+# An engine that answers, and Testcontainers without its helper images from the Internet.
+prepare_lab() {
+    prepare_fast_tests
+    ready_engine
+    ready_image_builder
+    ready_state_servers
+    command -v curl >/dev/null 2>&1 || install_packages "curl, which fetches the quickstart's page," curl
+    export DOCKER_HOST=${DOCKER_HOST:-${local_engine:?}}
+    export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_CHECKS_DISABLE=true
+    # Inside a container, Testcontainers would pull an image to find the way to the engine.
+    case $DOCKER_HOST in unix:*) export TESTCONTAINERS_HOST_OVERRIDE=${TESTCONTAINERS_HOST_OVERRIDE:-localhost} ;; esac
+}
+
+# What nearly every test on real hosts starts from.
+build_host_images() {
+    bin/lab-image.sh bookworm >/dev/null
+    bin/lab-image.sh trixie >/dev/null
+}
+
+# prepare_area AREA: what only the tests of that area need.
+prepare_area() {
+    case $1 in
+    systems)
+        bin/lab-image.sh bullseye >/dev/null
+        bin/scripted-image.sh sid >/dev/null
+        ;;
+    kernels) bin/lab-image.sh trixie own >/dev/null ;;
+    vms)
+        ready_virtual_machines
+        bin/cloud-image.sh trixie target/images >/dev/null
+        ;;
+    packages) bin/package.sh target/packages all ;;
+    esac
+}
+
+# stage_installation MAVEN-ARGUMENT...: the installation that tests run and packages are made of.
+stage_installation() {
+    build_jars -Dquick "$@"
+    bin/stage.sh target/quick "$PWD/target/stage/skep" jlink
+}
+
+# Prints the totals of all Surefire reports. Fails when no test ran.
+count_tests() {
+    find . -path '*/target/*surefire-reports/TEST-*.xml' -exec cat {} + | awk '
+        /<testsuite / {
+            for (i = 1; i <= NF; i++) if (split($i, word, "\"") > 1) {
+                if (word[1] == "tests=") run += word[2]
+                if (word[1] == "errors=" || word[1] == "failures=") failed += word[2]
+                if (word[1] == "skipped=") skipped += word[2]
+            }
+        }
+        END {
+            printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped
+            exit run == 0
+        }'
+}
+
+# run_tests COMMAND...: fails if the command fails or runs no test.
+run_tests() {
+    local verdict=0
+    rm -rf ./{*,*/*}/target/{,quick/}surefire-reports
+    "$@" || verdict=$?
+    count_tests || verdict=1
+    return "$verdict"
+}

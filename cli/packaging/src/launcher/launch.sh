@@ -1,0 +1,39 @@
+# shellcheck shell=sh
+# Replaces the shell with skep's JVM. Sourced by bin/skep and by a checkout's ./skep, which set skep_installation.
+# Variables have a prefix because assigning to one that the user exported would change it for skep's child processes.
+: "${skep_installation:?}"
+
+skep_java=$skep_installation/runtime/bin/java
+if [ ! -d "$skep_installation/runtime" ]; then
+    # shellcheck source=cli/packaging/src/launcher/find-java.sh
+    . "$skep_installation/libexec/find-java.sh"
+fi
+
+# A start-up cache is valid only for the class path order that it was created with, which a wildcard does not keep.
+skep_class_path=
+while read -r skep_jar; do
+    skep_class_path=$skep_class_path${skep_class_path:+:}$skep_installation/lib/$skep_jar
+done <"$skep_installation/lib/classpath" || exit 1
+
+# The JVM loads every class of a cache, so the commands that must answer at once have small caches of their own.
+case $* in
+version | --version | -version) skep_cache=version ;;
+validate | *' validate' | *'validate -json' | *'validate --json') skep_cache=validate ;;
+*) skep_cache=skep ;;
+esac
+skep_cache=$skep_installation/cache/$skep_cache.aot
+[ -r "$skep_cache" ] || skep_cache=
+
+# Messages suggest commands as the user would enter them: by name, if the PATH leads here.
+skep_command=$0
+if [ "$(command -v -- "${0##*/}")" = "$0" ]; then skep_command=${0##*/}; fi
+
+# -Xlog: a stale cache is ignored silently. The collector and object headers must match those in bin/stage.sh.
+# ArchiveRelocationMode=0 saves rewriting the cache's pages. -Xss is for long dependency chains, and is only reserved.
+set -f
+# shellcheck disable=SC2086 # SKEP_JAVA_OPTS is a list of options
+exec "$skep_java" -XX:+IgnoreUnrecognizedVMOptions ${skep_cache:+"-XX:AOTCache=$skep_cache"} -Xlog:aot*=off -Xlog:cds*=off \
+    -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTAdapterCaching \
+    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xss128m \
+    ${SKEP_JAVA_OPTS:-} -Dskep.installation="$skep_installation" -Dskep.typed="$skep_command" \
+    -cp "$skep_class_path" io.skep.cli.Main "$@"

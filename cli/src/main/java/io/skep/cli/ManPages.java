@@ -1,0 +1,27 @@
+package io.skep.cli;
+
+import io.skep.cli.command.Surroundings;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import picocli.CommandLine;
+import picocli.codegen.docgen.manpage.ManPageGenerator;
+
+/** Writes one man page for each command, as AsciiDoc, into the directory that its argument names. Only the package build runs it. */
+final class ManPages {
+    private ManPages() {}
+
+    public static void main(String[] arguments) throws IOException {
+        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        CommandLine skep = new CommandLines(Surroundings.ours(discarded, discarded)).whole();
+        setVersion(skep);
+        System.exit(ManPageGenerator.generateManPage(
+                new File(arguments[0]), null, new boolean[0], true, skep.getCommandSpec()));
+    }
+
+    private static void setVersion(CommandLine command) {
+        command.getCommandSpec().version("skep " + Version.NUMBER);
+        command.getSubcommands().values().forEach(ManPages::setVersion);
+    }
+}

@@ -1,0 +1,97 @@
+package io.skep.cli.init;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An example that ships with skep. The build packs the repository's {@code examples} directory into this module's jar.
+ *
+ * @param firstCommand the skep command that works right after the example is written, without an account or variables
+ */
+public record Example(String name, String summary, String firstCommand) {
+
+    /** Every example, the simplest first. */
+    public static final List<Example> ALL = List.of(
+            new Example("quickstart", "a three-node swarm in containers on this machine", "apply"),
+            new Example("simulated", "23 hosts in memory; needs no Docker and no account", "apply"),
+            new Example("stack", "Compose files deployed as a stack, in memory", "apply"),
+            new Example("shop", "modules, variables, checks and tests, in memory", "apply"),
+            new Example("docker-full-stack", "four hosts and six services, in containers or on your hosts", "apply"),
+            new Example("generic", "existing machines, reached over SSH", "validate"),
+            new Example("aws", "a swarm in three zones of Amazon EC2", "validate"),
+            new Example("google", "a swarm in three zones of Google Compute Engine", "validate"),
+            new Example("digitalocean", "three Droplets behind firewalls", "validate"),
+            new Example("openstack", "three servers with floating IPs", "validate"),
+            new Example("jclouds", "two machines in a CloudStack cloud", "validate"),
+            new Example("plugin", "three machines from a docker-machine driver plug-in", "validate"),
+            new Example("virtualbox", "three VirtualBox machines", "validate"),
+            new Example("qemu", "two QEMU machines, without root", "validate"));
+
+    private static final String IMAGE_SCRIPT = "make-image.sh";
+    private static final String SHARED_IMAGE_SCRIPT = "../images/" + IMAGE_SCRIPT;
+    private static final Pattern MANUAL_LINK = Pattern.compile("\\[([^]]+)]\\(\\.\\./\\.\\./(docs/[^)#]+)[^)]*\\)");
+
+    public static Optional<Example> named(String name) {
+        return ALL.stream().filter(example -> example.name.equals(name)).findFirst();
+    }
+
+    /** The text of each file by its relative path. No file refers to anything outside the example's directory. */
+    SortedMap<String, String> files() {
+        URL examples = Objects.requireNonNull(Example.class.getResource("examples"), "the examples are not packed");
+        try {
+            URI uri = examples.toURI();
+            if (!uri.getScheme().equals("jar")) {
+                return files(Path.of(uri));
+            }
+            Path jar = Path.of(Example.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
+            try (FileSystem contents = FileSystems.newFileSystem(jar)) {
+                return files(contents.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
+            }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("cannot read the example " + name + " from " + examples, unreadable);
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private SortedMap<String, String> files(Path examples) throws IOException {
+        Path directory = examples.resolve(name);
+        SortedMap<String, String> files = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                String text = Files.readString(file);
+                if (text.contains(SHARED_IMAGE_SCRIPT)) {
+                    files.put(IMAGE_SCRIPT, Files.readString(examples.resolve("images/" + IMAGE_SCRIPT)));
+                }
+                files.put(directory.relativize(file).toString(), outsideTheRepository(text));
+            }
+        }
+        return files;
+    }
+
+    private String outsideTheRepository(String text) {
+        String local =
+                text.replace("./skep -chdir=examples/" + name, "skep").replace(SHARED_IMAGE_SCRIPT, IMAGE_SCRIPT);
+        return MANUAL_LINK
+                .matcher(local)
+                .replaceAll(link -> link.group(1).equals(link.group(2)) ? "skep's `$2`" : "$1 (skep's `$2`)");
+    }
+}

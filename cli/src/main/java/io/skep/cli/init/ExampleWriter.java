@@ -1,0 +1,120 @@
+package io.skep.cli.init;
+
+import io.skep.plans.failure.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Writes an example into a directory, creating it if necessary. It never overwrites a file, and writes nothing if one is in the way. */
+public record ExampleWriter(Path directory) {
+
+    /** Relative paths of the files that were created, that gained lines, and that existed and were left alone. */
+    public record Result(List<String> created, List<String> extended, List<String> kept) {}
+
+    private static final String README = "README.md";
+    private static final String GITIGNORE = ".gitignore";
+    private static final String IGNORE_COMMENT = "# skep: state and private keys, saved plans, image archives";
+    private static final List<String> IGNORED = List.of(".skep/", "*.plan", "/images/*.tar");
+    private static final Set<String> WHOLE_TOPOLOGIES = Set.of("topology.yaml", "topology.yml", "topology.json");
+
+    public Result write(Example example) {
+        SortedMap<String, String> files = example.files();
+        Result result = new Result(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        try {
+            refuseConflicts(example, files.keySet());
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                if (file.getKey().equals(README) && exists(README)) {
+                    result.kept().add(README);
+                } else {
+                    create(file.getKey(), file.getValue());
+                    result.created().add(file.getKey());
+                }
+            }
+            ignorePrivateFiles(result);
+        } catch (AccessDeniedException denied) {
+            throw new UserError("Cannot write " + denied.getFile() + ": permission denied.", denied);
+        } catch (IOException failed) {
+            throw new UserError("Cannot write the example into " + directory + ": " + failed.getMessage(), failed);
+        }
+        return result;
+    }
+
+    /** Any other topology file is a conflict too: skep would read it together with the example. */
+    private void refuseConflicts(Example example, Set<String> files) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            if (Files.exists(directory)) {
+                throw new UserError(directory + " is not a directory.");
+            }
+            return;
+        }
+        SortedSet<String> conflicts = new TreeSet<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.endsWith(".hcl") || WHOLE_TOPOLOGIES.contains(name))
+                    .forEach(conflicts::add);
+        }
+        for (String file : files) {
+            if (!file.equals(README) && exists(file)) {
+                conflicts.add(file);
+            }
+            for (Path parent = Path.of(file).getParent(); parent != null; parent = parent.getParent()) {
+                if (exists(parent.toString()) && !Files.isDirectory(directory.resolve(parent))) {
+                    conflicts.add(parent.toString());
+                }
+            }
+        }
+        if (!conflicts.isEmpty()) {
+            throw new UserError(directory + " already contains " + String.join(", ", conflicts)
+                    + ", so nothing was written. Use a new directory: skep -chdir=DIR init -example "
+                    + example.name());
+        }
+    }
+
+    private void ignorePrivateFiles(Result result) throws IOException {
+        if (!exists(GITIGNORE)) {
+            create(GITIGNORE, ignoreBlock(IGNORED));
+            result.created().add(GITIGNORE);
+            return;
+        }
+        Path file = directory.resolve(GITIGNORE);
+        // Git reads this file as bytes, so it need not be UTF-8.
+        String before = Files.readString(file, StandardCharsets.ISO_8859_1);
+        List<String> present = before.lines().map(String::strip).toList();
+        List<String> missing =
+                IGNORED.stream().filter(pattern -> !present.contains(pattern)).toList();
+        if (missing.isEmpty()) {
+            result.kept().add(GITIGNORE);
+            return;
+        }
+        String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+        Files.writeString(file, separator + ignoreBlock(missing), StandardOpenOption.APPEND);
+        result.extended().add(GITIGNORE);
+    }
+
+    private static String ignoreBlock(List<String> patterns) {
+        return IGNORE_COMMENT + "\n" + String.join("\n", patterns) + "\n";
+    }
+
+    private boolean exists(String file) {
+        return Files.exists(directory.resolve(file), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private void create(String name, String text) throws IOException {
+        Path file = directory.resolve(name);
+        Path parent = Path.of(name).getParent();
+        Files.createDirectories(parent == null ? directory : directory.resolve(parent));
+        Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    }
+}

@@ -1,0 +1,89 @@
+package io.skep.cli.runtime;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.InvalidAlgorithmParameterException;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.ManagerFactoryParameters;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManagerFactorySpi;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Java's usual certificate validation, with the operating system's CA bundle as the default trust store, or the file that {@code SSL_CERT_FILE}
+ * names. A bundled runtime's own list would lack a company's private CA, and would get no security updates.
+ */
+final class SystemRoots extends TrustManagerFactorySpi {
+
+    /** Debian and Ubuntu; Fedora and RHEL; openSUSE; Alpine and macOS. */
+    private static final List<String> BUNDLES = List.of(
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+            "/etc/ssl/ca-bundle.pem",
+            "/etc/ssl/cert.pem");
+
+    private final Map<String, String> environment;
+    private final TrustManagerFactory pkix;
+
+    SystemRoots(Map<String, String> environment) {
+        this.environment = environment;
+        try {
+            this.pkix = TrustManagerFactory.getInstance("PKIX");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java runtime has PKIX", impossible);
+        }
+    }
+
+    @Override
+    protected void engineInit(@Nullable KeyStore store) throws KeyStoreException {
+        boolean chosen = store != null || System.getProperty("javax.net.ssl.trustStore") != null;
+        pkix.init(chosen ? store : systemStore());
+    }
+
+    @Override
+    protected void engineInit(ManagerFactoryParameters parameters) throws InvalidAlgorithmParameterException {
+        pkix.init(parameters);
+    }
+
+    @Override
+    protected TrustManager[] engineGetTrustManagers() {
+        return pkix.getTrustManagers();
+    }
+
+    /** Empty on a system without a bundle, so that plain HTTP still works there: Java's HTTP client sets up TLS either way. */
+    private KeyStore systemStore() throws KeyStoreException {
+        Optional<Path> bundle = Optional.ofNullable(environment.get("SSL_CERT_FILE"))
+                .filter(file -> !file.isEmpty())
+                .map(Path::of)
+                .or(() -> BUNDLES.stream().map(Path::of).filter(Files::exists).findFirst());
+        KeyStore store = KeyStore.getInstance("JKS");
+        try {
+            store.load(null, null);
+            if (bundle.isPresent()) {
+                try (InputStream pem = Files.newInputStream(bundle.get())) {
+                    for (Certificate root :
+                            CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                        store.setCertificateEntry("root-" + store.size(), root);
+                    }
+                }
+            }
+        } catch (IOException | GeneralSecurityException unreadable) {
+            throw new KeyStoreException(
+                    "Cannot read the CA certificates in " + bundle.orElseThrow() + " (" + unreadable
+                            + "). Set SSL_CERT_FILE to a file of PEM certificates.",
+                    unreadable);
+        }
+        return store;
+    }
+}

@@ -1,0 +1,63 @@
+package io.skep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code skep validate} with a variable that has neither a value nor a default. */
+class UnsetVariablesTest {
+
+    private static final String SWARM = """
+            variable "v" {}
+            host "a" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            swarm {}
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void validate_warns_and_plan_refuses() throws IOException {
+        String service = "service \"web\" { image = \"nginx:${var.v}\" }";
+
+        Left validated = run(service, "validate");
+        Left planned = run(service, "plan");
+
+        assertThat(validated.exit()).as(validated.err()).isZero();
+        assertThat(validated.err()).contains("Warning: No value for variable", "main.hcl line 1");
+        assertThat(planned.exit()).isEqualTo(1);
+        assertThat(planned.err()).contains("Error: No value for variable");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "host \"b\" {\n count = var.v\n driver \"simulated\" {}\n}",
+                "network \"n\" { atachable = var.v }",
+                "variable \"secret\" { sensitive = true }"
+            })
+    void a_topology_that_is_not_valid_for_an_unknown_value_fails(String block) throws IOException {
+        Left validated = run(block, "validate");
+
+        assertThat(validated.exit()).isEqualTo(1);
+        assertThat(validated.err()).contains("Error: No value for variable");
+    }
+
+    private Left run(String block, String command) throws IOException {
+        Files.writeString(directory.resolve("main.hcl"), SWARM + block + "\n");
+        return new SimulatedSkep(directory, new FakePace()).type(command);
+    }
+}

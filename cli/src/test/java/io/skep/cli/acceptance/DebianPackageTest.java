@@ -1,0 +1,43 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The .deb. Only a container installs it with dpkg, so that the test changes nothing on this machine. */
+@Tag("slow")
+@Tag("packages")
+class DebianPackageTest extends PackageContract {
+
+    @Override
+    Path unpack(Shell shell) throws InterruptedException {
+        shell.succeed("dpkg-deb -x \"$PACKAGES\"/skep_*.deb .");
+        return shell.directory().resolve("usr/bin/skep");
+    }
+
+    @Override
+    String share(Shell shell) {
+        return shell.environment().get("INSTALLATION") + "/../../share";
+    }
+
+    @Test
+    void dpkg_installs_it_on_a_system_without_java_and_removes_all_of_it() throws IOException, InterruptedException {
+        String printed = shellIn("dpkg")
+                .with("PACKAGES", PACKAGES)
+                .with("IMAGE", System.getProperty("skep.host.image"))
+                .succeed("""
+                        docker run --rm --network none --volume "$PACKAGES:/packages:ro" "$IMAGE" sh -ec '
+                            if command -v java; then exit 1; fi
+                            dpkg -i /packages/skep_*.deb
+                            su admin -c "cd && export SKEP_JAVA_OPTS=-XX:AOTMode=on &&
+                                skep init -example simulated && skep apply -auto-approve -summary"
+                            dpkg -r skep
+                            echo "left: $(find /usr -name "*skep*" -not -path "/usr/local/*")."'
+                        """);
+
+        assertThat(printed).contains("Apply complete", "left: .");
+    }
+}

@@ -1,0 +1,80 @@
+package io.skep.cli.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.acceptance.LocalCommand.Finished;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * skep installs nothing on the user's machine without approval. It runs as if by root on a machine without Docker, whose apt-get records its
+ * arguments and fails.
+ */
+@Tag("lab")
+class LocalInstallApprovalTest {
+
+    @TempDir
+    private Path root;
+
+    private Shell shell;
+
+    @BeforeEach
+    void a_machine_without_docker() throws IOException {
+        Programs programs = Programs.allExcept("docker.*|mmdebstrap|apt.*", root.resolve("bin"));
+        programs.script("id", "echo 0");
+        programs.script("apt-cache", "exit 1");
+        programs.script("apt-get", "echo \"$*\" >> \"$CALLS\"; case $* in *install*) echo 'disk full'; exit 100; esac");
+        Files.writeString(root.resolve("main.hcl"), "host \"a\" {\n  count = 2\n  driver \"lab\" {}\n}\n");
+        shell = new Shell(root, Map.of("PATH", programs.path(), "SKEP_JAVA_OPTS", "-Duser.name=root"))
+                .with("SKEP", Skep.LAUNCHER)
+                .with("CALLS", root.resolve("calls"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo no | \"$SKEP\" apply",
+                "\"$SKEP\" apply -input=false",
+                "\"$SKEP\" plan -out=next.plan; echo no | \"$SKEP\" apply next.plan",
+                "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -json next.plan"
+            })
+    void without_approval_the_packages_are_named_and_not_installed(String line) throws InterruptedException {
+        Finished refused = shell.run(line);
+
+        assertThat(refused.exit()).as(refused.text()).isEqualTo(1);
+        assertThat(refused.text()).contains("apt-get install docker.io", "apt-get install mmdebstrap");
+        assertThat(root.resolve("calls")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"$SKEP\" apply -auto-approve",
+                "\"$SKEP\" plan -out=next.plan; echo yes | \"$SKEP\" apply next.plan",
+                "\"$SKEP\" plan -out=next.plan; \"$SKEP\" apply -auto-approve next.plan"
+            })
+    void with_approval_they_are_installed_before_any_host_is_created(String line) throws InterruptedException {
+        Finished failed = shell.run(line);
+
+        assertThat(root.resolve("calls")).content().containsOnlyOnce("install -y --no-install-recommends docker.io");
+        assertThat(failed.exit()).as(failed.text()).isEqualTo(1);
+        assertThat(failed.text()).contains("could not be set up", "disk full");
+    }
+
+    @Test
+    void the_packages_are_named_before_the_one_question_of_an_apply() throws InterruptedException {
+        Finished failed = shell.run("echo yes | \"$SKEP\" apply");
+
+        assertThat(failed.text())
+                .containsSubsequence("apt-get install docker.io", "Answer:", "installing docker.io")
+                .containsOnlyOnce("Answer:");
+    }
+}

@@ -1,0 +1,43 @@
+package io.skep.guards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Tests and their child processes cannot reach a cloud as the developer. {@code .ci/run} exports decoy credentials, so that this can fail. */
+class TestEnvironmentTest {
+
+    private static final String CLOUD =
+            "(AWS|AZURE|CLOUDSDK|CLOUDSTACK|DIGITALOCEAN|GCE|GCLOUD|GOOGLE|HCLOUD|LINODE|OS)_.*";
+
+    /** These name files that tools would otherwise look for in the home directory. */
+    private static final List<String> REDIRECTED =
+            List.of("AWS_CONFIG_FILE", "AWS_SHARED_CREDENTIALS_FILE", "CLOUDSDK_CONFIG");
+
+    @Test
+    void a_child_process_inherits_no_credentials_and_asks_no_metadata_service()
+            throws IOException, InterruptedException {
+        Process env = new ProcessBuilder("env", "-0").start();
+        Map<String, String> inherited = List.of(
+                        env.inputReader().readAllAsString().split("\0"))
+                .stream()
+                .map(variable -> variable.split("=", 2))
+                .collect(Collectors.toMap(variable -> variable[0], variable -> variable[1]));
+        assertThat(env.waitFor()).isZero();
+
+        assertThat(inherited.keySet())
+                .filteredOn(name -> name.matches(CLOUD) && !REDIRECTED.contains(name))
+                .filteredOn(name -> !name.contains("_CA_"))
+                .as("cloud variables; run the tests with ./dev, which removes them")
+                .containsExactly("AWS_EC2_METADATA_DISABLED");
+        assertThat(inherited.get("AWS_EC2_METADATA_DISABLED")).isEqualTo("true");
+        assertThat(inherited.get("NO_GCE_CHECK")).isEqualTo("true");
+        assertThat(REDIRECTED)
+                .allSatisfy(name -> assertThat(Path.of(inherited.get(name))).doesNotExist());
+    }
+}

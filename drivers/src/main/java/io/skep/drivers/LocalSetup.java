@@ -1,0 +1,36 @@
+package io.skep.drivers;
+
+import io.skep.plans.plan.Plan;
+import io.skep.plans.plan.PlannedStep;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Software that a driver must install or start on the machine that runs skep. It runs only with the user's approval, before the first step of an
+ * apply. Equal instances run once.
+ */
+public interface LocalSetup {
+
+    /** What the user is asked to approve, such as {@code Start Docker Engine}. */
+    String description();
+
+    /** Installs or starts the software, or fails with a {@link io.skep.plans.failure.UserError} that says why it could not. */
+    void run(Consumer<String> progress) throws InterruptedException;
+
+    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
+    static List<LocalSetup> neededBy(Plan plan) throws InterruptedException {
+        record Request(String driver, Entries settings) {}
+        Set<Request> checked = new HashSet<>();
+        Set<LocalSetup> needed = new LinkedHashSet<>();
+        for (PlannedStep planned : plan.steps()) {
+            if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
+                needed.addAll(Drivers.named(host.driver()).localSetup(host.settings()));
+            }
+        }
+        return List.copyOf(needed);
+    }
+}

@@ -1,0 +1,27 @@
+package io.skep.drivers.lab;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the lab needs to know about the machine that runs skep.
+ *
+ * @param root whether skep runs as root, which installing packages and running mmdebstrap require
+ * @param path the directories in which programs are searched
+ */
+record LocalMachine(boolean root, List<Path> path) {
+
+    static LocalMachine current() {
+        String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
+        return new LocalMachine(
+                "root".equals(System.getProperty("user.name")),
+                List.of(path.split(File.pathSeparator)).stream().map(Path::of).toList());
+    }
+
+    boolean has(String program) {
+        return path.stream().anyMatch(directory -> Files.isExecutable(directory.resolve(program)));
+    }
+}

@@ -1,0 +1,76 @@
+package io.skep.drivers.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.drivers.LocalSetup;
+import io.skep.drivers.NotSetUp;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The lab asks to install or start only what is missing on this machine. */
+class LabSetupTest {
+
+    private static final Docker NO_ENGINE = _ -> {
+        throw new NotSetUp("no engine");
+    };
+
+    @TempDir
+    private Path programs;
+
+    private final FakeDocker engine = new FakeDocker();
+
+    @Test
+    void a_bare_machine_needs_the_engine_and_then_the_image_builder() throws Exception {
+        assertThat(needed(NO_ENGINE, true, Map.of()))
+                .containsExactly(LabSetup.INSTALL_ENGINE, LabSetup.INSTALL_IMAGE_BUILDER);
+    }
+
+    @Test
+    void an_engine_that_is_installed_is_only_started() throws Exception {
+        install("docker", "dockerd", "mmdebstrap");
+
+        assertThat(needed(NO_ENGINE, true, Map.of())).containsExactly(LabSetup.START_ENGINE);
+    }
+
+    @Test
+    void the_image_builder_is_needed_only_to_build_a_missing_image_from_packages() throws Exception {
+        assertThat(needed(engine, true, Map.of())).isEmpty();
+
+        engine.images.clear();
+
+        assertThat(needed(engine, true, Map.of())).containsExactly(LabSetup.INSTALL_IMAGE_BUILDER);
+        assertThat(needed(engine, true, Map.of("from", "image"))).isEmpty();
+    }
+
+    @Test
+    void nothing_is_offered_where_it_could_not_help() throws Exception {
+        Docker unreachable = _ -> {
+            throw new RemoteException("connection refused", false);
+        };
+
+        assertThat(needed(NO_ENGINE, false, Map.of())).isEmpty();
+        assertThat(needed(unreachable, true, Map.of())).isEmpty();
+    }
+
+    private List<LocalSetup> needed(Docker docker, boolean root, Map<String, String> settings)
+            throws InterruptedException {
+        return new LabDriver(docker, (_, _) -> {}, new LocalMachine(root, List.of(programs)))
+                .localSetup(Values.textEntries(settings));
+    }
+
+    private void install(String... names) throws IOException {
+        for (String name : names) {
+            Files.createFile(
+                    programs.resolve(name),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+    }
+}
