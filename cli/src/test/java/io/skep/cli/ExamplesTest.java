@@ -36,7 +36,7 @@ class ExamplesTest {
     private static final Path EXAMPLES =
             Path.of(System.getProperty("skep.home")).resolve("examples");
 
-    /** Those whose drivers lie on libraries of clouds, and are built when they are first named. */
+    /** Those whose drivers lie on libraries of clouds, which only an installed skep has. */
     private static final Set<String> ON_LIBRARIES = Set.of("aws", "google", "jclouds");
 
     /** What an example leaves to its user. */

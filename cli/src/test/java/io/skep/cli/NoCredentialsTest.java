@@ -57,7 +57,7 @@ class NoCredentialsTest {
         "google, Type: gcloud auth application-default login",
         "jclouds, type: export CLOUDSTACK_KEY=..."
     })
-    void so_is_one_whose_driver_is_built_when_it_is_named(String example, String told) throws Exception {
+    void so_is_one_whose_driver_is_loaded_from_the_installation(String example, String told) throws Exception {
         an_example_is_planned_and_apply_says_what_is_missing(example, told);
     }
 
@@ -72,7 +72,7 @@ class NoCredentialsTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Dskep.home=" + System.getProperty("skep.home"),
+                "-Dskep.installation=" + System.getProperty("skep.installation"),
                 // Logins are kept below it.
                 "-Duser.home=" + folder,
                 "-cp",

@@ -27,7 +27,6 @@ class WeightTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:class+load::none",
                         "-XX:TieredStopAtLevel=1",
-                        "-Dskep.home=" + home,
                         "-cp",
                         System.getProperty("java.class.path"),
                         Main.class.getName(),
