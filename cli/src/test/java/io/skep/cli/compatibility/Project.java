@@ -1,0 +1,80 @@
+package io.skep.cli.compatibility;
+
+import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.plans.fake.FakePace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** Runs skep in a project directory, in this process, with a fake clock and an environment of its own. */
+final class Project {
+    /** The passphrase of every encrypted fixture. */
+    static final String PASSPHRASE = "not-a-secret-fixture";
+
+    private final Path directory;
+    private final FakePace clock = new FakePace();
+    private final Map<String, String> environment = new HashMap<>();
+
+    Project(Path directory) {
+        this.directory = directory;
+    }
+
+    Project(Path directory, Instant now) throws InterruptedException {
+        this(directory);
+        advanceClock(Duration.between(clock.now(), now));
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    void write(String name, String content) throws IOException {
+        Files.createDirectories(file(name).resolveSibling(""));
+        Files.writeString(file(name), content);
+    }
+
+    void setEnv(String variable, String value) {
+        environment.put(variable, value);
+    }
+
+    void advanceClock(Duration duration) throws InterruptedException {
+        clock.pause(duration);
+    }
+
+    SimulatedSkep.Left execute(String... arguments) {
+        return new SimulatedSkep(directory, clock).with(environment).type(arguments);
+    }
+
+    /** Runs a command that must end with the given exit code. */
+    SimulatedSkep.Left expectExit(int code, String... arguments) {
+        SimulatedSkep.Left result = execute(arguments);
+        if (result.exit() != code) {
+            throw new AssertionError("skep %s exited with %d, expected %d:%n%s%s"
+                    .formatted(String.join(" ", arguments), result.exit(), code, result.out(), result.err()));
+        }
+        return result;
+    }
+
+    /** Runs a command that must succeed and returns its standard output. */
+    String run(String... arguments) {
+        return expectExit(0, arguments).out();
+    }
+
+    /** Runs a command that must succeed and returns the last JSON document of its standard output. */
+    JsonNode json(String... arguments) {
+        return JsonShape.documents(run(arguments)).getLast();
+    }
+
+    void assertEmptyPlan() {
+        run("plan", "-detailed-exitcode");
+    }
+}

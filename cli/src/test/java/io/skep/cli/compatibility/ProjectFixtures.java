@@ -1,0 +1,130 @@
+package io.skep.cli.compatibility;
+
+import io.skep.cli.Rooms;
+import io.skep.cli.Skep;
+import io.skep.cli.command.Surroundings;
+import io.skep.cli.show.Terminal;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.state.Lock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes the fixtures {@code json}, {@code locked} and {@code http} for {@link RecordRelease}. */
+final class ProjectFixtures {
+    private static final String TOPOLOGY = """
+            variable "replicas" {
+              type    = number
+              default = 2
+            }
+
+            host "manager" {
+              driver "simulated" {}
+              engine { version = "28.5" }
+              swarm { role = "manager" }
+            }
+
+            service "web" {
+              image    = "nginx:1.27"
+              replicas = var.replicas
+            }
+
+            output "replicas" { value = var.replicas }
+            """;
+
+    private static final String TEST = """
+            run "deploy" {
+              assert {
+                condition     = output.replicas == 2
+                error_message = "The default is two replicas."
+              }
+            }
+            """;
+
+    private static final String HTTP_BACKEND = """
+            variable "address" { type = string }
+
+            skep {
+              state {
+                http { address = var.address }
+              }
+            }
+            """;
+
+    private ProjectFixtures() {}
+
+    static void write(Path fixtures) throws IOException, InterruptedException {
+        project(fixtures.resolve("json")).write("tests/deploy.skeptest.hcl", TEST);
+        writeLocked(project(fixtures.resolve("locked")));
+        writeHttp(project(fixtures.resolve("http")));
+    }
+
+    private static Project project(Path directory) throws IOException {
+        Project project = new Project(directory);
+        project.write("main.hcl", TOPOLOGY);
+        return project;
+    }
+
+    /** Leaves the lock as an apply does that is still running on another machine. */
+    private static void writeLocked(Project project) throws IOException, InterruptedException {
+        project.run("apply", "-auto-approve");
+        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        Surroundings surroundings = new Surroundings(
+                InputStream.nullInputStream(),
+                discarded,
+                discarded,
+                Map.of(),
+                _ -> Terminal.NONE,
+                new FakePace(),
+                Rooms::real);
+        Path state = project.file(".skep/state");
+        List<Path> held;
+        try (Lock _ = Skep.in(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
+            held = files(state);
+        }
+        // Releasing the lock only adds a marker file.
+        for (Path file : files(state)) {
+            if (!held.contains(file)) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.toList();
+        }
+    }
+
+    /** Replaces the holder in every lock file. With the real machine ID, skep would detect there that it has exited. */
+    static void anonymizeLocks(Path fixtures) throws IOException {
+        files(fixtures).stream()
+                .filter(file -> String.valueOf(file.getFileName()).matches("lock-\\d+\\.json"))
+                .forEach(ProjectFixtures::anonymize);
+    }
+
+    private static void anonymize(Path lock) {
+        ObjectNode record = (ObjectNode) JsonMapper.shared().readTree(lock);
+        record.put("user", "ann").put("machineName", "laptop").put("machine", "0");
+        record.put("boot", "0").put("pid", 4711);
+        JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValue(lock, record);
+    }
+
+    private static void writeHttp(Project project) throws IOException {
+        project.write("backend.hcl", HTTP_BACKEND);
+        try (HttpStateServer server = new HttpStateServer(new byte[0])) {
+            project.setEnv("SKEP_VAR_address", server.address());
+            project.run("apply", "-auto-approve");
+            Files.write(project.file("state.document"), server.document());
+        }
+    }
+}

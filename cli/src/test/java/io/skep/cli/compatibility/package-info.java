@@ -1,0 +1,5 @@
+/** Checks that what each release offered and stored keeps working. See docs/compatibility.md. */
+@NullMarked
+package io.skep.cli.compatibility;
+
+import org.jspecify.annotations.NullMarked;
