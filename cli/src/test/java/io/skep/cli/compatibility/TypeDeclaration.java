@@ -33,8 +33,9 @@ record TypeDeclaration(String kind, String name, List<String> supertypes, List<S
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
         // Without an empty class path, javap opens every jar on each run.
-        int exit =
-                ToolProvider.findFirst("javap").orElseThrow().run(writer, writer, "-protected", "-cp", "", classFile.toString());
+        int exit = ToolProvider.findFirst("javap")
+                .orElseThrow()
+                .run(writer, writer, "-protected", "-cp", "", classFile.toString());
         if (exit != 0) {
             throw new AssertionError(output.toString());
         }
