@@ -29,7 +29,9 @@ done
 
 mkdir -p "$cache"
 work=$(mktemp -d "$cache/download.XXXXXX")
-trap 'rm -rf "$work" "${apt_log:-$work}"' EXIT
+# This replaces the trap by which install_packages removes its log.
+apt_log=${apt_log:-$work/log}
+trap 'rm -rf "$work" "$apt_log"' EXIT
 trap 'exit 1' INT TERM
 say "no JDK 25 was found: downloading $package (120 MB) from conda-forge into $cache"
 progress=--silent

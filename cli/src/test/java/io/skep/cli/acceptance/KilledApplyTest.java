@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledApplyTest {
 
     private static final int LINES_TOLD = 40;
-    private static final String SECOND_MANAGER_JOINS = "Join m1 as manager ...";
+    private static final String SECOND_MANAGER_JOINS = "node.m[1]: Join ";
 
     private static final String TOPOLOGY = """
             skep {

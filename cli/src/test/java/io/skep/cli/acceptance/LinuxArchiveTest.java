@@ -70,7 +70,9 @@ class LinuxArchiveTest extends PackageContract {
         try {
             Files.writeString(shell.directory().resolve("main.hcl"), """
                     skep {
-                      state "http" { address = "https://127.0.0.1:%d/state" }
+                      state {
+                        http { address = "https://127.0.0.1:%d/state" }
+                      }
                     }
                     """.formatted(
                             server.getAddress().getPort()));

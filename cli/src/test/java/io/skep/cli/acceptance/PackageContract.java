@@ -131,7 +131,7 @@ abstract class PackageContract {
         assertThat(shell.with("COMPLETION", share(shell) + "/bash-completion/completions/skep")
                         .succeed("""
                                 bash -c '. "$COMPLETION"; COMP_LINE="skep dest"; COMP_WORDS=(skep dest); COMP_CWORD=1
-                                    _complete_skep; echo "${COMPREPLY[@]}"'
+                                    compopt() { :; }; _complete_skep; echo "${COMPREPLY[@]}"'
                                 """))
                 .isEqualTo("destroy\n");
     }

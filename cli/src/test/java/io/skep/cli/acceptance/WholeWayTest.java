@@ -65,6 +65,7 @@ class WholeWayTest {
         lab = example.lab();
         lab.docker("rm", "-fv", FOREIGN);
         commandLines = Watch.every(Duration.ofMillis(50), secrets::commandLines);
+        must("apply", "-auto-approve");
     }
 
     @AfterAll
@@ -77,8 +78,6 @@ class WholeWayTest {
     @Test
     @Order(1)
     void apply_makes_a_swarm_whose_services_have_converged() throws InterruptedException {
-        must("apply", "-auto-approve");
-
         SortedMap<String, String> nodes = lab.nodes("bravo");
         assertThat(nodes.keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(nodes.remove("bravo")).isEqualTo("Ready Active Leader");
@@ -154,7 +153,9 @@ class WholeWayTest {
 
     @Test
     @Order(4)
-    void managers_come_and_go_and_the_majority_is_never_lost() throws InterruptedException {
+    @Tag("slow")
+    @Tag("cluster")
+    void managers_come_and_go_and_the_majority_is_never_lost() throws IOException, InterruptedException {
         String more = """
                 host "extra" {
                   for_each = toset(["golf", "hotel"])
@@ -199,6 +200,7 @@ class WholeWayTest {
         assertThat(lab.nodes("bravo").keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(lab.hosts()).hasSize(HOSTS.size());
         nothingToDo();
+        no_secret_is_in_a_file_an_output_or_a_command_line();
     }
 
     @Test

@@ -232,7 +232,8 @@ class DigitalOceanDriverTest extends PoweredContract {
         assertThat(Tags.read(List.of("web", Tags.of(tag)))).contains(tag);
     }
 
-    @Tag("lab")
+    @Tag("slow")
+    @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
         new ExampleTrial("digitalocean", folder, cloud.environment()).run(text -> text, this::objects);

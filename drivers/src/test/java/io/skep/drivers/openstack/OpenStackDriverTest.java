@@ -399,7 +399,8 @@ class OpenStackDriverTest extends PoweredContract {
                 .hasSize(1);
     }
 
-    @Tag("lab")
+    @Tag("slow")
+    @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
         new ExampleTrial("openstack", folder, cloud.environment())

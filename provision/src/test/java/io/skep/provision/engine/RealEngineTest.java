@@ -33,7 +33,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one engine on one real host, told in order: made, changed, spoilt, mended, let go. */
-@Tag("lab")
+@Tag("slow")
+@Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RealEngineTest {
 

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands, files and streams over a real SSH server, as root and as a user with sudo. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @Timeout(120)
 class CommandsTest {
 

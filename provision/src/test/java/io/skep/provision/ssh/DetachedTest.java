@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that outlive whoever started them, on a real host. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @Timeout(120)
 class DetachedTest {
 

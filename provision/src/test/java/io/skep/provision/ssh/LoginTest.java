@@ -33,7 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who may log in, and how a host proves that it is the right one; against a real SSH server. */
-@Tag("lab")
+@Tag("slow")
+@Tag("hosts")
 @Timeout(120)
 class LoginTest {
 

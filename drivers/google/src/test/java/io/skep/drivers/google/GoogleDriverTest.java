@@ -122,7 +122,8 @@ class GoogleDriverTest extends PoweredContract {
         }
     }
 
-    @Tag("lab")
+    @Tag("slow")
+    @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
         String block = "driver \"google\" {";

@@ -106,7 +106,8 @@ class NovaTest extends DriverContract {
         assertThat(create()).isEqualTo(host);
     }
 
-    @Tag("lab")
+    @Tag("slow")
+    @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
         new ExampleTrial("jclouds", folder, nova.environment())
