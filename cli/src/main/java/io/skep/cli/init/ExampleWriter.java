@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -59,7 +58,7 @@ public record ExampleWriter(Path directory) {
             }
             return;
         }
-        SortedSet<String> conflicts = new TreeSet<>();
+        Set<String> conflicts = new TreeSet<>();
         try (Stream<Path> entries = Files.list(directory)) {
             entries.map(entry -> entry.getFileName().toString())
                     .filter(name -> name.endsWith(".hcl") || WHOLE_TOPOLOGIES.contains(name))
