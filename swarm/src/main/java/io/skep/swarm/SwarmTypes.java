@@ -19,6 +19,7 @@ import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.rules.DisruptionBatches;
 import io.skep.swarm.rules.DrainsAreTold;
 import io.skep.swarm.rules.EncryptedOverlaysCarry;
 import io.skep.swarm.rules.EngineBeforeSwarm;
@@ -31,7 +32,6 @@ import io.skep.swarm.rules.NetworksAreSpelled;
 import io.skep.swarm.rules.OneManagerEngineAtATime;
 import io.skep.swarm.rules.PortsApart;
 import io.skep.swarm.rules.RemoveServicesBeforeNodes;
-import io.skep.swarm.rules.RollingUpgrade;
 import io.skep.swarm.rules.ServicesKeepTheirNetworks;
 import io.skep.swarm.rules.SettingsBetweenNodes;
 import io.skep.swarm.rules.SubnetsApart;
@@ -95,7 +95,7 @@ public final class SwarmTypes {
                 new LegacyBeforeSwarmMode(),
                 new KeepQuorum(),
                 new EncryptedOverlaysCarry(),
-                new RollingUpgrade(),
+                new DisruptionBatches(),
                 new OneManagerEngineAtATime(),
                 new ManagersAreUnlocked(),
                 new TokensAfterJoins(),

@@ -149,6 +149,20 @@ class BrokenPromisesTest {
     }
 
     @Test
+    void more_nodes_out_of_service_than_the_batch() throws InterruptedException {
+        Shape shape = Shape.of(APPLY.what() + " echo=worker foxtrot=worker");
+        trial.perform(Operation.apply(shape));
+        DisruptionWatch watch = new DisruptionWatch(trial.world());
+        watch.begin(Optional.of(shape));
+
+        trial.perform(new Operation("drain", "echo", 0, ""));
+        assertThat(watch.check()).isEmpty();
+        trial.perform(new Operation("drain", "foxtrot", 0, ""));
+
+        assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
+    }
+
+    @Test
     void a_run_of_a_whole_day() throws InterruptedException {
         assertThat(broken(ended(well.before(), well.plan(), List.of(), Duration.ofDays(1))))
                 .containsExactly("EndsInTime");

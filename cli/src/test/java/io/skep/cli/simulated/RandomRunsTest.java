@@ -55,6 +55,11 @@ class RandomRunsTest {
         play(new Series("stormy", Stormy::scenario, Math.ceilDiv(RUNS, 20)));
     }
 
+    @Test
+    void every_guarantee_holds_while_nodes_are_replaced() throws Exception {
+        play(new Series("replacing", Replacements::scenario, Math.ceilDiv(RUNS, 10)));
+    }
+
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
 
     private void play(Series series) throws Exception {

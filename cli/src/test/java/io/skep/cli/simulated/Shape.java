@@ -119,12 +119,14 @@ public record Shape(
             text.append("tls {\n  overlap = \"1h\"\n  rotate { ca = %s }\n}\n".formatted(authority));
         }
         hosts.forEach((name, part) -> {
-            text.append("host \"").append(name).append("\" {\n  driver \"simulated\" {}\n");
+            text.append(
+                    "host \"%s\" {\n  driver \"simulated\" {%s}\n".formatted(name, setting("image", "image-" + part)));
             if (!part.equals("bare")) {
                 text.append("  engine { profile = engine.all }\n");
             }
             if (part.equals("manager") || part.equals("worker")) {
-                text.append("  swarm { role = \"%s\" }\n".formatted(part));
+                text.append("  swarm { role = \"%s\" %s}\n"
+                        .formatted(part, setting("data_path_addr", "data_path-" + part)));
             }
             text.append("}\n");
         });
@@ -134,6 +136,9 @@ public record Shape(
                 if (settings.containsKey(key)) {
                     text.append("  %s = %s\n".formatted(key, settings.get(key)));
                 }
+            }
+            if (settings.containsKey("batch")) {
+                text.append("  upgrade { batch = %s }\n".formatted(settings.get("batch")));
             }
             text.append("}\nnetwork \"front\" {\n  driver = \"overlay\"\n");
             for (String key : List.of("mtu", "subnet")) {
@@ -148,6 +153,10 @@ public record Shape(
             services.forEach((name, size) -> text.append(service(name, size)));
         }
         return text.toString();
+    }
+
+    private String setting(String attribute, String key) {
+        return settings.containsKey(key) ? " %s = \"%s\" ".formatted(attribute, settings.get(key)) : "";
     }
 
     private String service(String name, String size) {

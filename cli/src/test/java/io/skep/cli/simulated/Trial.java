@@ -80,6 +80,7 @@ public final class Trial implements AutoCloseable {
     private final Path ownFolder;
     private final SimulatedWorld world;
     private final KeyKeeper keeper;
+    private final DisruptionWatch disruptions;
     private final Rival rival = new Rival();
     private final List<String> said = new ArrayList<>();
     private final List<String> misdeeds = new ArrayList<>();
@@ -94,6 +95,7 @@ public final class Trial implements AutoCloseable {
         this.ownFolder = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
         this.world = SimulatedWorld.inMemory(ownFolder, pace, new Watched());
         this.keeper = new KeyKeeper(world);
+        this.disruptions = new DisruptionWatch(world);
         HostTag foreign = new HostTag(new Ownership(Shape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN), FOREIGN);
         try {
             world.machines().make(foreign, "debian-12", "", Duration.ZERO);
@@ -274,6 +276,7 @@ public final class Trial implements AutoCloseable {
         life = operation.kill() != 0 ? Life.until(operation.kill()) : Life.whole();
         faults = operation.faults().isEmpty() ? Fate.KIND : new Faults(operation.faults(), "", world, pace);
         store.enter(life);
+        disruptions.begin(shape);
         running = true;
         Optional<State> before = store.load();
         Instant start = pace.now();
@@ -454,6 +457,7 @@ public final class Trial implements AutoCloseable {
                             + " on " + place);
                 }
             }
+            disruptions.check().ifPresent(excess -> misdeeds.add("WithinBatch: " + excess));
             faults.after(place, act);
             life.event();
         }

@@ -1,4 +1,4 @@
-/** The whole of skep on simulated fleets: every kill, random faults, and the twelve promises after every run. */
+/** The whole of skep on simulated fleets: every kill, random faults, and the guarantees after every run. */
 @NullMarked
 package io.skep.cli.simulated;
 

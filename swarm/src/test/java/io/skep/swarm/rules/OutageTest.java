@@ -41,7 +41,7 @@ class OutageTest {
             graph.with(List.of(new Configure(engine(name))));
         }
 
-        assertThat(graph.ruledBy(planned, new RollingUpgrade())).isEmpty();
+        assertThat(graph.ruledBy(planned, new DisruptionBatches())).isEmpty();
 
         assertThat(graph.ordered("engine.a:Configure", "engine.b:Configure")).isFalse();
         assertThat(graph.ordered("engine.a:Configure", "engine.c:Configure")).isTrue();
@@ -62,7 +62,7 @@ class OutageTest {
             graph.with(steps);
         }
 
-        assertThat(graph.ruledBy(planned, new RollingUpgrade(), new OneManagerEngineAtATime()))
+        assertThat(graph.ruledBy(planned, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
         assertThat(graph.ordered("node.a:MakeWay", "host.a:CreateHost")).isTrue();
@@ -97,7 +97,7 @@ class OutageTest {
             graph.with(List.of(new CreateHost(host(name)), new ReachHost(host(name))));
         }
 
-        assertThat(graph.ruledBy(planned, new RollingUpgrade(), new OneManagerEngineAtATime()))
+        assertThat(graph.ruledBy(planned, new DisruptionBatches(), new OneManagerEngineAtATime()))
                 .isEmpty();
 
         assertThat(graph.ordered("host.a:ReachHost", "host.b:CreateHost")).isFalse();

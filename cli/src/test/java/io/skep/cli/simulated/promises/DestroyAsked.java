@@ -1,8 +1,10 @@
 package io.skep.cli.simulated.promises;
 
+import io.skep.cli.simulated.Shape;
 import io.skep.cli.simulated.Trial;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.resource.Change;
+import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
 /** 10. Nothing that is wanted is destroyed, however little could be read. */
@@ -17,9 +19,20 @@ public final class DestroyAsked implements Promise {
         return plan.changes().stream()
                 .filter(change ->
                         (change instanceof Change.Delete && plan.wanted().containsKey(change.address()))
-                                || (change instanceof Change.Replace
-                                        && change.address().kind().equals("host")))
+                                || (change instanceof Change.Replace replace
+                                        && change.address().kind().equals("host")
+                                        && !asksForAnotherImage(ending, replace)))
                 .map(Change::toString)
                 .findFirst();
+    }
+
+    /** The only reason to replace a host that a scenario can give. */
+    private static boolean asksForAnotherImage(Trial.Ending ending, Change.Replace host) {
+        Shape shape = ending.shape().orElseThrow();
+        String wanted =
+                shape.settings().get("image-" + shape.hosts().get(host.address().label()));
+        return wanted != null
+                && !Values.textOf(Values.entriesOf(host.before(), "settings"), "image")
+                        .equals(Optional.of(wanted));
     }
 }

@@ -15,7 +15,7 @@ public interface Promise {
         return getClass().getSimpleName();
     }
 
-    /** The twelve, in the order of the design; some keep account of what they saw, so each trial has its own. */
+    /** Guarantees 1 to 13, in the order of the design; some keep account of what they saw, so each trial has its own. */
     static List<Promise> all() {
         return List.of(
                 new StateWhole(),
@@ -29,6 +29,7 @@ public interface Promise {
                 new OneActor(),
                 new DestroyAsked(),
                 new NodesUnique(),
-                new EndsInTime());
+                new EndsInTime(),
+                new WithinBatch());
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In which order engines of another version go through a swarm. */
-class RollingUpgradeTest {
+class DisruptionBatchesTest {
 
     private static final NodeType TYPE = new NodeType();
     private final HandGraph graph = new HandGraph();
@@ -100,7 +100,7 @@ class RollingUpgradeTest {
         upgrade(data, "worker");
         asks(Entries.NONE.with("canary", Values.texts(List.of("one"))));
 
-        assertThat(new HandGraph().ruledBy(planned, new RollingUpgrade()))
+        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches()))
                 .singleElement()
                 .satisfies(said -> {
                     assertThat(said.summary()).isEqualTo("More than one canary of this name");
@@ -108,7 +108,7 @@ class RollingUpgradeTest {
                 });
 
         asks(Entries.NONE.with("canary", Values.texts(List.of("host.web[\"one\"]"))));
-        assertThat(new HandGraph().ruledBy(planned, new RollingUpgrade())).isEmpty();
+        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches())).isEmpty();
     }
 
     @Test
@@ -125,7 +125,7 @@ class RollingUpgradeTest {
         upgrades("a=manager");
         asks(Entries.NONE.with("canary", Values.texts(List.of("zeta"))));
 
-        assertThat(new HandGraph().ruledBy(planned, new RollingUpgrade()))
+        assertThat(new HandGraph().ruledBy(planned, new DisruptionBatches()))
                 .singleElement()
                 .satisfies(said -> assertThat(said.detail()).contains("\"zeta\"", "no host of the swarm"));
     }
@@ -174,7 +174,7 @@ class RollingUpgradeTest {
     }
 
     private List<Diagnostic> ruled() {
-        return graph.ruledBy(planned, new KeepQuorum(), new RollingUpgrade(), new OneManagerEngineAtATime()).stream()
+        return graph.ruledBy(planned, new KeepQuorum(), new DisruptionBatches(), new OneManagerEngineAtATime()).stream()
                 .filter(each -> !each.summary().startsWith("An even number")
                         && !each.summary().startsWith("The only manager"))
                 .toList();

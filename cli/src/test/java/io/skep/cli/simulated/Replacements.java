@@ -1,0 +1,43 @@
+package io.skep.cli.simulated;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Scenarios in which hosts are replaced, nodes rejoin and engines are upgraded, often in the same apply. */
+final class Replacements {
+
+    private static final Shape START = Shape.of(
+            "alpha=manager bravo=manager charlie=manager delta=worker echo=worker foxtrot=worker +web=3 :version=27.5");
+    private static final int WRITES = 200;
+
+    private Replacements() {}
+
+    /** The scenario of a seed: always the same. */
+    static Scenario scenario(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Shape shape = START.with("batch", Integer.toString(1 + random.nextInt(2)));
+        List<Operation> operations = new ArrayList<>(List.of(Operation.apply(shape)));
+        for (int left = 1 + random.nextInt(2); left > 0; left--) {
+            for (int differences = 1 + random.nextInt(3); differences > 0; differences--) {
+                shape = changed(shape, random);
+            }
+            Operation usual = Operation.random(random, shape);
+            int kill = random.nextBoolean() ? 0 : -1 - random.nextInt(WRITES);
+            operations.add(new Operation(usual.verb(), usual.what(), kill, usual.faults()));
+        }
+        return new Scenario(operations);
+    }
+
+    private static Shape changed(Shape shape, SplittableRandom random) {
+        String image = random.nextBoolean() ? "debian-13" : "ubuntu-24.04";
+        return switch (random.nextInt(6)) {
+            case 0 -> shape.with("image-worker", image);
+            case 1 -> shape.with("image-manager", image);
+            case 2 -> shape.with("data_path-worker", "eth0");
+            case 3 -> shape.with("version", random.nextBoolean() ? "28.5" : "29.0");
+            case 4 -> Shape.of(shape.toString().replace("foxtrot=", "golf="));
+            default -> Shape.of(shape.toString().replace("echo=worker", ""));
+        };
+    }
+}
