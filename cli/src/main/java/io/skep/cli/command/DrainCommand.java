@@ -77,6 +77,7 @@ public final class DrainCommand implements Callable<Integer> {
                         + ". To have it done all the same, type it with -force");
                 return ExitCode.REFUSED;
             }
+            operating.warn(draining.warnings());
             String more = surge == null ? Draining.surge(spec(topology, Cluster.ADDRESS)) : surge;
             Optional<ExitCode> failed = operating.carriedOut(Draining.drain(nodes, more, force), typed(work));
             if (failed.isEmpty()) {

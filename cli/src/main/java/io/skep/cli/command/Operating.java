@@ -122,6 +122,10 @@ final class Operating {
         work.report().advice(text);
     }
 
+    void warn(List<Diagnostic> warnings) {
+        work.report().diagnostics(warnings.stream().distinct().toList(), Sources.NONE);
+    }
+
     /** Says on the error stream, and to programs, why nothing is done. */
     void refuse(String why) {
         work.report().diagnostics(List.of(Diagnostic.error("Refused", why + ".")), Sources.NONE);

@@ -8,6 +8,7 @@ import io.skep.plans.apply.Window;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
+import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Topology;
 import io.skep.swarm.cluster.Cluster;
@@ -29,7 +30,11 @@ record PowerSteps(State state, Window window, Topology topology) {
      *
      * @param refusal why none of them may be done
      */
-    record Intended(List<Step> steps, Optional<String> refusal) {}
+    record Intended(List<Step> steps, Optional<String> refusal, List<Diagnostic> warnings) {
+        Intended(List<Step> steps, Optional<String> refusal) {
+            this(steps, refusal, List.of());
+        }
+    }
 
     /** Turns some hosts off: their tasks go elsewhere before, and the managers that stay are a majority. */
     Intended stop(SortedSet<Address> hosts, Power off) throws RemoteException, InterruptedException {
@@ -41,7 +46,10 @@ record PowerSteps(State state, Window window, Topology topology) {
             absence.ifPresent(each -> steps.addAll(each.before(host.as("node"), surge())));
             steps.add(power(host, off));
         }
-        return new Intended(steps, absence.flatMap(Absence::refusal));
+        return new Intended(
+                steps,
+                absence.flatMap(Absence::refusal),
+                absence.map(Absence::warnings).orElse(List.of()));
     }
 
     /** Turns all hosts off. The managers go first: else they would start the tasks of each host on those that are left. */
@@ -76,6 +84,7 @@ record PowerSteps(State state, Window window, Topology topology) {
     /** Turns one host after the other off and on; each is back in the swarm before the next one goes. */
     Intended restart(SortedSet<Address> hosts) throws RemoteException, InterruptedException {
         List<Step> steps = new ArrayList<>();
+        List<Diagnostic> warnings = new ArrayList<>();
         for (Address host : hosts) {
             Address node = host.as("node");
             if (member(host)) {
@@ -84,6 +93,7 @@ record PowerSteps(State state, Window window, Topology topology) {
                     return new Intended(List.of(), absence.refusal());
                 }
                 steps.addAll(absence.before(node, surge()));
+                warnings.addAll(absence.warnings());
             }
             PowerHost on = power(host, Power.ON);
             steps.addAll(List.of(power(host, Power.OFF), on, new ReachHost(host, on.name())));
@@ -91,7 +101,7 @@ record PowerSteps(State state, Window window, Topology topology) {
                 steps.addAll(Absence.after(node, mayHaveTasks(node)));
             }
         }
-        return new Intended(steps, Optional.empty());
+        return new Intended(steps, Optional.empty(), warnings);
     }
 
     private PowerHost power(Address host, Power wanted) {

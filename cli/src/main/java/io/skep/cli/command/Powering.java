@@ -47,6 +47,7 @@ enum Powering {
             operating.refuse("Nothing was done: " + intended.refusal().get());
             return ExitCode.REFUSED;
         }
+        operating.warn(intended.warnings());
         String typed = work.skep().typed() + " " + word + " " + power.typed();
         if (!power.approved() && !agrees(work, shown, hosts, typed + " -auto-approve")) {
             operating.say("Nothing was done.");

@@ -109,7 +109,7 @@ class ServiceSlipsTest {
 
         assertThat(typed(0, all.replace("1400", "1300"), "plan"))
                 .containsOnlyOnce("A volume stays behind")
-                .contains("service.db (main.hcl:12:1) has a volume");
+                .contains("service.db (main.hcl:12:1) uses the local volume \"data\"");
     }
 
     private static String publishing(String service, String port) {

@@ -4,6 +4,7 @@ import io.skep.plans.apply.Step;
 import io.skep.plans.apply.Window;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Diagnostic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +50,11 @@ public record Absence(Draining draining, List<Address> busy, boolean returns) {
                 ? Optional.empty()
                 : Optional.of(String.join("; ", draining.refusals())
                         + ". To have their tasks taken off them all the same, type skep drain with -force first");
+    }
+
+    /** About the data that tasks would leave behind. */
+    public List<Diagnostic> warnings() {
+        return busy.isEmpty() ? List.of() : draining.warnings();
     }
 
     /**

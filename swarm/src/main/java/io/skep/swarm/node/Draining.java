@@ -5,6 +5,7 @@ import io.skep.plans.apply.Window;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Upgrades;
@@ -26,11 +27,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param nodes what the managers tell of all nodes
  * @param chosen the ids of the nodes that are meant, by their addresses of kind {@code node}
  * @param refusals why these cannot all be drained and every service keep its tasks, as sentences; empty where they can
+ * @param warnings about the data that tasks would leave behind on these nodes
  */
-public record Draining(List<ObjectNode> nodes, SortedMap<Address, String> chosen, List<String> refusals) {
+public record Draining(
+        List<ObjectNode> nodes, SortedMap<Address, String> chosen, List<String> refusals, List<Diagnostic> warnings) {
     public Draining {
         nodes = List.copyOf(nodes);
         refusals = List.copyOf(refusals);
+        warnings = List.copyOf(warnings);
     }
 
     /** Looks at the swarm for these hosts; fails where no manager answers. */
@@ -48,7 +52,20 @@ public record Draining(List<ObjectNode> nodes, SortedMap<Address, String> chosen
                             .orElseThrow(() -> new UserError(host.label() + " is no node of the swarm.")));
         }
         List<ObjectNode> nodes = manager.list(Route.to("/nodes"));
-        return new Draining(nodes, chosen, refusals(manager, window, nodes, chosen.values()));
+        List<DisplacedService> displaced = DisplacedService.from(manager, window, chosen.values());
+        List<ObjectNode> others = others(nodes, chosen.values());
+        List<String> refusals = alone(nodes, chosen.values())
+                .map(List::of)
+                .orElseGet(() -> displaced.stream()
+                        .flatMap(service -> service.refusal(others).stream())
+                        .toList());
+        return new Draining(
+                nodes,
+                chosen,
+                refusals,
+                displaced.stream()
+                        .flatMap(service -> service.warning(others).stream())
+                        .toList());
     }
 
     /** Which services have more tasks meanwhile, as the swarm's spec says it for upgrades. */
@@ -100,33 +117,5 @@ public record Draining(List<ObjectNode> nodes, SortedMap<Address, String> chosen
         return nodes.stream()
                 .filter(node -> !without.contains(node.path("ID").asString("")))
                 .toList();
-    }
-
-    private static List<String> refusals(
-            EngineLook manager, Window window, List<ObjectNode> nodes, Collection<String> chosen)
-            throws RemoteException, InterruptedException {
-        Optional<String> alone = alone(nodes, chosen);
-        if (alone.isPresent()) {
-            return List.of(alone.get());
-        }
-        List<String> refusals = new ArrayList<>();
-        List<Standing> standing = Standing.of(manager, window);
-        for (ObjectNode service : manager.list(Route.to("/services"))) {
-            String id = service.path("ID").asString("");
-            Optional<Standing> here = standing.stream()
-                    .filter(each -> each.id().equals(id))
-                    .filter(each -> chosen.stream().anyMatch(node -> each.on(node) > 0))
-                    .findFirst();
-            Placing placing = Placing.of(service.path("Spec"));
-            if (here.isPresent()
-                    && placing.most(others(nodes, chosen))
-                            < Math.min(here.get().total(), here.get().replicas())) {
-                refusals.add(
-                        "service " + here.get().name() + " needs " + here.get().replicas()
-                                + " tasks, and the other nodes take no more than " + placing.most(others(nodes, chosen))
-                                + placing.shown());
-            }
-        }
-        return List.copyOf(refusals);
     }
 }

@@ -42,6 +42,15 @@ public record Placing(List<String> constraints, List<Platform> platforms, long l
                 .toList();
     }
 
+    /** Whether the constraints allow a node, whatever its state. A node whose platform is not known passes those on the platform. */
+    public boolean mayAllow(JsonNode node) {
+        return constraints.stream()
+                .flatMap(text -> Constraint.parse(text).stream())
+                .filter(constraint -> !constraint.key().startsWith("node.platform.")
+                        || !constraint.value(node).isEmpty())
+                .allMatch(constraint -> constraint.fits(node));
+    }
+
     /** How many tasks of the service these nodes take at most. */
     public long most(List<ObjectNode> nodes) {
         long eligible = eligible(nodes).size();

@@ -26,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
  * The operation that spreads unevenly placed tasks anew.
  *
  * @param uneven the services that it is about
- * @param remarks services that are passed over although they are uneven or were named, each with why
+ * @param remarks services that are passed over although they are uneven or were named, each with why; and those that would
+ *     leave data behind
  */
 public record Rebalancing(List<Uneven> uneven, List<String> remarks) {
     public Rebalancing {
@@ -71,6 +72,11 @@ public record Rebalancing(List<Uneven> uneven, List<String> remarks) {
                 remarks.add("service " + Names.docker(address) + " " + why.get());
             } else if (why.isEmpty() && !spread.even()) {
                 uneven.add(new Uneven(address, names(spread, nodes), how(service.path("Spec"))));
+                LocalVolumes volumes = LocalVolumes.of(service.path("Spec"));
+                if (!volumes.isEmpty()) {
+                    remarks.add("service " + Names.docker(address) + " uses " + volumes
+                            + ", and a task that moves starts without that data");
+                }
             }
         }
         return new Rebalancing(uneven, remarks);

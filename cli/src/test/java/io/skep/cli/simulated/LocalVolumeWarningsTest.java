@@ -1,0 +1,145 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whatever separates a service from the data in a local volume says so first. */
+class LocalVolumeWarningsTest {
+
+    private static final String TOPOLOGY = """
+            host "m" {
+              driver "simulated" {}
+              engine {}
+              swarm { role = "manager" }
+            }
+            host "w" {
+              count = 2
+              driver "simulated" { image = "debian-12" }
+              engine { version = "27.5"  labels = { disk = "ssd" } }
+              swarm { role = "worker"  labels = { slot = "s${count.index}" } }
+            }
+            service "ledger" {
+              image = "ledger:1"
+              %s
+              mount { source = "books"  target = "/data"  %s }
+            }
+            """;
+
+    /** Both workers have tasks, whichever joined first. */
+    private static final String ON_BOTH_WORKERS = "constraints = [\"node.role==worker\"]\nreplicas = 4";
+
+    @TempDir
+    private Path directory;
+
+    private final FakePace pace = new FakePace();
+    private SimulatedWorld world;
+
+    @BeforeEach
+    void an_empty_fleet() {
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+    }
+
+    @AfterEach
+    void close() {
+        world.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            constraints = ["node.role==worker"]          | 27.5      | 28.5      | A volume stays behind
+            constraints = ["node.labels.slot==s0"]       | 27.5      | 28.5      |
+            mode = "global"                              | 27.5      | 28.5      |
+            constraints = ["node.hostname==w-0"]         | debian-12 | debian-13 | A volume's data may be lost
+            mode = "global"                              | debian-12 | debian-13 | A volume's data may be lost
+            constraints = ["node.role==manager"]         | debian-12 | debian-13 |
+            constraints = ["node.role==worker"]          | count = 2 | count = 1 | A volume's data may be lost
+            constraints = ["node.hostname==w-0"]         | count = 2 | count = 1 |
+            """)
+    void a_plan_warns_exactly_when_data_is_at_stake(String placement, String before, String after, String warning)
+            throws IOException {
+        String topology = applied(placement, "");
+        Files.writeString(directory.resolve("main.hcl"), topology.replace(before, after));
+
+        String plan = succeed("plan");
+
+        if (warning == null) {
+            assertThat(plan).doesNotContain("books");
+        } else {
+            assertThat(plan).contains(warning, "\"books\"");
+        }
+    }
+
+    /** Simulated nodes report no engine labels and no platform, so these services exist but never get a task. */
+    @ParameterizedTest
+    @CsvSource({"engine.labels.disk==ssd, true", "engine.labels.disk==tape, false", "node.platform.os==linux, true"})
+    void constraints_on_the_engine_and_the_platform_count_too(String constraint, boolean warns) throws IOException {
+        String topology = TOPOLOGY.formatted("constraints = [\"" + constraint + "\"]", "");
+        Files.writeString(directory.resolve("main.hcl"), topology);
+        assertThat(run("apply", "-auto-approve").exit()).isEqualTo(11);
+        Files.writeString(directory.resolve("main.hcl"), topology.replace("27.5", "28.5"));
+
+        assertThat(succeed("plan").contains("A volume stays behind")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drain w-0", "stop -auto-approve w-0", "restart -auto-approve w-0"})
+    void a_command_warns_before_it_drains(String command) throws IOException {
+        applied(ON_BOTH_WORKERS, "");
+
+        assertThat(succeed(command.split(" ", -1))).containsSubsequence("\"books\"", "Drain w-0");
+    }
+
+    @Test
+    void a_node_without_its_tasks_is_drained_without_a_warning() throws IOException {
+        applied(ON_BOTH_WORKERS, "");
+
+        assertThat(succeed("drain", "m")).doesNotContain("books");
+    }
+
+    @Test
+    void a_volume_on_a_file_server_follows_its_task() throws IOException {
+        String topology = applied(ON_BOTH_WORKERS, "volume { options = { type = \"nfs\" } }");
+        Files.writeString(directory.resolve("main.hcl"), topology.replace("debian-12", "debian-13"));
+
+        assertThat(succeed("plan") + succeed("drain", "w-0")).doesNotContain("books");
+    }
+
+    @Test
+    void rebalancing_names_the_volume_before_it_moves_tasks() throws IOException {
+        applied(ON_BOTH_WORKERS, "");
+        succeed("drain", "w-0");
+        succeed("activate", "w-0");
+
+        assertThat(run("rebalance", "-input=false").out()).contains("\"books\"");
+    }
+
+    private String applied(String placement, String mount) throws IOException {
+        String topology = TOPOLOGY.formatted(placement, mount);
+        Files.writeString(directory.resolve("main.hcl"), topology);
+        assertThat(succeed("apply", "-auto-approve")).doesNotContain("local volume");
+        return topology;
+    }
+
+    private Left run(String... arguments) {
+        return new SimulatedSkep(directory, world, pace).type(arguments);
+    }
+
+    private String succeed(String... arguments) {
+        Left result = run(arguments);
+        assertThat(result.exit()).as(result.out() + result.err()).isZero();
+        return result.out() + result.err();
+    }
+}

@@ -1,0 +1,51 @@
+package io.skep.swarm.node;
+
+import io.skep.plans.apply.Window;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.Diagnostic;
+import io.skep.swarm.engineapi.EngineLook;
+import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.service.LocalVolumes;
+import io.skep.swarm.service.Placing;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A replicated service that has running tasks on nodes that are about to be drained. */
+record DisplacedService(Standing status, JsonNode spec) {
+
+    static List<DisplacedService> from(EngineLook manager, Window window, Collection<String> nodeIds)
+            throws RemoteException, InterruptedException {
+        List<Standing> statuses = Standing.of(manager, window);
+        List<DisplacedService> displaced = new ArrayList<>();
+        for (ObjectNode service : manager.list(Route.to("/services"))) {
+            statuses.stream()
+                    .filter(status -> status.id().equals(service.path("ID").asString("")))
+                    .filter(status -> nodeIds.stream().anyMatch(node -> status.on(node) > 0))
+                    .forEach(status -> displaced.add(new DisplacedService(status, service.path("Spec"))));
+        }
+        return displaced;
+    }
+
+    /** Why the service would have fewer tasks if only these nodes were left. */
+    Optional<String> refusal(List<ObjectNode> remaining) {
+        Placing placing = Placing.of(spec);
+        long capacity = placing.most(remaining);
+        return capacity < Math.min(status.total(), status.replicas())
+                ? Optional.of("service " + status.name() + " needs " + status.replicas()
+                        + " tasks, and the other nodes take no more than " + capacity + placing.shown())
+                : Optional.empty();
+    }
+
+    /** Present if its tasks would move to one of these nodes and leave data behind. */
+    Optional<Diagnostic> warning(List<ObjectNode> remaining) {
+        LocalVolumes volumes = LocalVolumes.of(spec);
+        return volumes.isEmpty() || Placing.of(spec).eligible(remaining).isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        volumes.leftBehind("The service " + status.name(), "Draining moves tasks to other nodes."));
+    }
+}
