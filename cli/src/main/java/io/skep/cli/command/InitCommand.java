@@ -30,10 +30,11 @@ import picocli.CommandLine.Spec;
         name = "init",
         description = {
             "Write a first topology, from an example or for existing machines.",
+            "Unlike Terraform, skep needs no init before plan.",
             "From an example: skep init -example quickstart",
             "For existing machines: skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
             "For Vagrant's machines: vagrant ssh-config | skep init -vagrant -",
-            "It connects to no machine and overwrites no file."
+            "It connects to no machine and overwrites no file. An example adds its patterns to .gitignore."
         })
 public final class InitCommand implements Callable<Integer> {
     private static final int MANY = 3;

@@ -46,7 +46,7 @@ abstract class PackageContract {
         Files.createSymbolicLink(root.resolve("link"), root.relativize(launcher));
         Files.createSymbolicLink(path.directory().resolve("skep"), Path.of("../link"));
         base = new Shell(root, Map.of("PATH", path.path(), "JAVA_HOME", javaHome()))
-                .with("INSTALLATION", launcher.toRealPath().getParent().getParent());
+                .with("INSTALLATION", launcher.toRealPath().resolveSibling("..").normalize());
         base.succeed("chmod 755 . path 'my programs'");
     }
 

@@ -200,7 +200,7 @@ class WholeWayTest {
         assertThat(lab.nodes("bravo").keySet()).isEqualTo(new TreeSet<>(HOSTS));
         assertThat(lab.hosts()).hasSize(HOSTS.size());
         nothingToDo();
-        no_secret_is_in_a_file_an_output_or_a_command_line();
+        noSecretHasLeaked();
     }
 
     @Test
@@ -228,6 +228,10 @@ class WholeWayTest {
     @Test
     @Order(6)
     void no_secret_is_in_a_file_an_output_or_a_command_line() throws IOException, InterruptedException {
+        noSecretHasLeaked();
+    }
+
+    private void noSecretHasLeaked() throws IOException, InterruptedException {
         assertThat(lab.on("bravo", "sh", "-c", "docker service inspect hello-replicated | grep -c " + CANARY))
                 .as("the canary has arrived where it belongs")
                 .isNotEqualTo(List.of("0"));
