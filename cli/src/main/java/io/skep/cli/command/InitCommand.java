@@ -9,6 +9,7 @@ import io.skep.cli.init.TopologyText;
 import io.skep.cli.init.VagrantMachines;
 import io.skep.drivers.generic.config.Person;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,7 +147,7 @@ public final class InitCommand implements Callable<Integer> {
         try {
             return file.equals("-")
                     ? new String(skep.around().in().readAllBytes(), StandardCharsets.UTF_8)
-                    : Files.readString(skep.directory().resolve(file));
+                    : UserFiles.text(skep.directory().resolve(file));
         } catch (IOException failed) {
             throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
         }

@@ -14,6 +14,7 @@ import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Sources;
 import io.skep.plans.text.value.Value;
+import io.skep.plans.topology.DirectoryFiles;
 import io.skep.plans.topology.Given;
 import io.skep.plans.topology.Policy;
 import io.skep.plans.topology.Topology;
@@ -147,10 +148,7 @@ public record Project(
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            List<Path> all = files.sorted().toList();
-            return Stream.concat(
-                            all.stream().filter(file -> file.endsWith("skep.skepvars")),
-                            all.stream().filter(file -> file.toString().endsWith(".auto.skepvars")))
+            return DirectoryFiles.variableFiles(files.toList()).stream()
                     .<Given>map(Given.InFile::new)
                     .toList();
         } catch (IOException failed) {

@@ -47,7 +47,6 @@ final class ReadSources implements Sources {
         Documents parsed = documents;
         if (parsed == null) {
             parsed = new Documents(files.stream()
-                    .filter(file -> !file.name().endsWith(".skepvars")) // its lines may be secrets
                     .map(ReadSources::parsed)
                     .toList());
             documents = parsed;

@@ -6,6 +6,7 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Sources;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.syntax.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -106,7 +107,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
     private static String text(Path file, String name) {
         try {
-            return Files.readString(file);
+            return UserFiles.text(file);
         } catch (MalformedInputException notText) {
             throw new UserError("The file " + name + " is no UTF-8 text.", notText);
         } catch (IOException failed) {

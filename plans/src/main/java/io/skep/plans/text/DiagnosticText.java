@@ -10,6 +10,7 @@ import java.util.List;
  */
 public final class DiagnosticText {
     private static final int MOST_LINES = 3;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final Sources sources;
     private final Paint paint;
@@ -73,12 +74,23 @@ public final class DiagnosticText {
         }
         for (int number = first; number <= Math.min(last, first + MOST_LINES - 1); number++) {
             String label = "%4d: ".formatted(number);
+            if (source.line(number).length() > MAX_LINE_LENGTH) {
+                lines.add(paint.paint(Part.LINE_NUMBER, label) + excerpt(source.line(number), number, place));
+                continue;
+            }
             lines.add(paint.paint(Part.LINE_NUMBER, label) + source.line(number));
             lines.add(" ".repeat(label.length()) + underline(source.line(number), number, place));
         }
         if (last >= first + MOST_LINES) {
             lines.add("      ...");
         }
+    }
+
+    /** Returns the part of an overlong line where the problem starts. */
+    private static String excerpt(String line, int number, Range place) {
+        int start = number == place.start().line() ? charOf(line, place.start().column()) : 0;
+        int end = Math.min(line.length(), start + MAX_LINE_LENGTH);
+        return (start > 0 ? "..." : "") + line.substring(start, end) + (end < line.length() ? "..." : "");
     }
 
     /** Keeps tabs and takes wide characters for two columns, so that the marks stand under what they mean. */

@@ -1,8 +1,8 @@
 package io.skep.plans.topology;
 
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ final class FolderBeside implements Beside {
             return known;
         }
         String text = kept.get(MARK + path);
-        SourceFile document = new SourceFile(path, text == null ? Files.readString(folder.resolve(path)) : text);
+        SourceFile document = new SourceFile(path, text == null ? UserFiles.text(folder.resolve(path)) : text);
         documents.put(path, document);
         read.add(document);
         return document;
@@ -48,7 +48,7 @@ final class FolderBeside implements Beside {
 
     @Override
     public byte[] bytes(String path) throws IOException {
-        return Files.readAllBytes(folder.resolve(path));
+        return UserFiles.bytes(folder.resolve(path));
     }
 
     @Override

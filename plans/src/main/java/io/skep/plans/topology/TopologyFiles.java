@@ -3,12 +3,12 @@ package io.skep.plans.topology;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 final class TopologyFiles {
 
     private static final List<String> WHOLE = List.of("topology.yaml", "topology.yml", "topology.json");
-    private static final String VARIABLES = ".skepvars";
     private static final String TESTS = ".skeptest.hcl";
 
     private final List<SourceFile> read;
@@ -73,22 +72,28 @@ final class TopologyFiles {
 
     /** The files of variables of a folder, the one that counts most last. */
     List<Path> variableFiles(Path folder) {
-        List<Path> all = list(folder);
-        List<Path> found = new ArrayList<>();
-        all.stream().filter(file -> name(file).equals("skep" + VARIABLES)).forEach(found::add);
-        all.stream().filter(file -> name(file).endsWith(".auto" + VARIABLES)).forEach(found::add);
-        return found;
+        return DirectoryFiles.variableFiles(list(folder));
     }
 
     /** The text of a file; that it cannot be read is reported. */
-    Optional<SourceFile> text(Path file) {
+    private Optional<SourceFile> text(Path file) {
         return text(file, name(file));
     }
 
+    /** Reads a variable file. It is not kept for diagnostics, because any of its lines may hold a sensitive value. */
+    Optional<SourceFile> variables(Path file) {
+        return decoded(file, name(file));
+    }
+
     private Optional<SourceFile> text(Path file, String called) {
+        Optional<SourceFile> source = decoded(file, called);
+        source.ifPresent(read::add);
+        return source;
+    }
+
+    private Optional<SourceFile> decoded(Path file, String called) {
         try {
-            SourceFile source = new SourceFile(called, Files.readString(file));
-            read.add(source);
+            SourceFile source = new SourceFile(called, UserFiles.text(file));
             return Optional.of(source);
         } catch (NoSuchFileException missing) {
             diagnostics.add(Diagnostic.error("No such file", "There is no file or folder " + file + "."));
@@ -102,7 +107,7 @@ final class TopologyFiles {
 
     private List<Path> list(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isRegularFile).sorted().toList();
+            return files.filter(Files::isRegularFile).filter(file -> !DirectoryFiles.isMetadata(file)).sorted().toList();
         } catch (IOException failure) {
             diagnostics.add(
                     Diagnostic.error("Folder cannot be read", "Reading " + folder + " failed: " + failure + "."));

@@ -78,7 +78,7 @@ final class VariableFiles {
     }
 
     private void addFile(Path file) {
-        files.text(file).ifPresent(source -> {
+        files.variables(file).ifPresent(source -> {
             if (source.text().stripLeading().startsWith("{")) {
                 addObject(source);
             } else {

@@ -3,6 +3,7 @@ package io.skep.plans.text.data;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.hcl.Parsing;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class DocumentReader {
     public Optional<Document> read(Path file, String name) {
         byte[] bytes;
         try {
-            bytes = Files.readAllBytes(file);
+            bytes = UserFiles.bytes(file);
         } catch (IOException problem) {
             diagnostics.add(Diagnostic.error("File cannot be read", "Reading " + name + " failed: " + problem + "."));
             return Optional.empty();

@@ -19,6 +19,12 @@ final class Arithmetic {
     /** Digits of a quotient that has no end. */
     private static final MathContext QUOTIENT = new MathContext(100, RoundingMode.HALF_EVEN);
 
+    /** The digits of a result that the rounding error of a quotient does not reach. */
+    private static final MathContext RELIABLE = new MathContext(85, RoundingMode.HALF_EVEN);
+
+    /** A result whose reliable digits end within this many is taken to be exact. */
+    private static final int EXACT_DIGITS = 70;
+
     private Arithmetic() {}
 
     static Value unary(UnaryOperator operator, Value operand) {
@@ -44,13 +50,26 @@ final class Arithmetic {
             case GREATER_OR_EQUAL -> new Bool(left.compareTo(right) >= 0);
             case LESS -> new Bool(left.compareTo(right) < 0);
             case LESS_OR_EQUAL -> new Bool(left.compareTo(right) <= 0);
-            case ADD -> fitting(left.add(right));
-            case SUBTRACT -> fitting(left.subtract(right));
-            case MULTIPLY -> fitting(left.multiply(right));
-            case DIVIDE -> fitting(left.divide(divisor(right), context(left, right)));
+            case ADD -> fitting(corrected(left.add(right), left, right));
+            case SUBTRACT -> fitting(corrected(left.subtract(right), left, right));
+            case MULTIPLY -> fitting(corrected(left.multiply(right), left, right));
+            case DIVIDE -> fitting(corrected(left.divide(divisor(right), context(left, right)), left, right));
             case MODULO -> fitting(left.remainder(divisor(right)));
             case OR, AND, EQUAL, NOT_EQUAL -> throw new IllegalArgumentException(operator.symbol() + " is not numeric");
         };
+    }
+
+    /** Removes the error that a rounded quotient leaves in a result, so that {@code 2 / 3 * 3} is 2. */
+    private static BigDecimal corrected(BigDecimal result, BigDecimal left, BigDecimal right) {
+        if (!isRounded(left) && !isRounded(right)) {
+            return result;
+        }
+        BigDecimal reliable = result.round(RELIABLE).stripTrailingZeros();
+        return reliable.precision() <= EXACT_DIGITS ? reliable : result;
+    }
+
+    private static boolean isRounded(BigDecimal number) {
+        return number.scale() > 0 && number.precision() > RELIABLE.getPrecision();
     }
 
     private static MathContext context(BigDecimal left, BigDecimal right) {

@@ -45,7 +45,8 @@ record Folder(Path path) {
             }
             return written;
         }
-        return System.getProperty("user.home") + written.substring(1);
+        String home = System.getenv("HOME");
+        return (home == null || home.isEmpty() ? System.getProperty("user.home") : home) + written.substring(1);
     }
 
     /** The bytes of a file; fails with {@link Problem} about the first argument. */
