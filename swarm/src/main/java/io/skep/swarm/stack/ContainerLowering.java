@@ -7,6 +7,7 @@ import io.skep.swarm.stack.Yaml.Mapping;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What runs in a task: image, words, user, limits of its processes. */
@@ -41,8 +42,10 @@ final class ContainerLowering {
 
     private static void words(Written written, String key, String attribute) {
         written.service().get(key).ifPresent(value -> {
-            List<String> words = Yaml.text(value).map(ShellWords::split).orElseGet(() -> Written.texts(value));
-            written.draft().put(attribute, Values.texts(words), key, written.place(key));
+            Yaml.text(value).map(ShellWords::split).orElseGet(() -> Optional.of(Written.texts(value)))
+                    .ifPresentOrElse(
+                            words -> written.draft().put(attribute, Values.texts(words), key, written.place(key)),
+                            () -> written.wrong(key, "A quote is not closed. Close it, or write the command as a list.", value.range()));
         });
     }
 
@@ -73,14 +76,7 @@ final class ContainerLowering {
     /** {@code NAME:ADDRESS} and {@code NAME=ADDRESS}, or a mapping of names to one or several addresses. */
     private static void hosts(Written written) {
         written.service().get("extra_hosts").ifPresent(value -> {
-            List<String> hosts = value instanceof Mapping mapping
-                    ? mapping.entries().entrySet().stream()
-                            .flatMap(host -> Written.texts(host.getValue().value()).stream()
-                                    .map(address -> host.getKey() + ":" + address))
-                            .toList()
-                    : Written.texts(value).stream()
-                            .map(text -> text.replaceFirst("[=:]", ":"))
-                            .toList();
+            List<String> hosts = Written.texts(Merge.hosts(value));
             written.draft().put("hosts", Values.texts(hosts), "extra_hosts", written.place("extra_hosts"));
         });
     }

@@ -4,6 +4,8 @@ import io.skep.swarm.stack.Interpolation.Wrong;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,12 +18,25 @@ import java.util.regex.Pattern;
 final class EnvFile {
 
     private static final Pattern BEGINNING =
-            Pattern.compile("[ \\t]*(?:export[ \\t]+)?([A-Za-z_][A-Za-z0-9_.-]*)[ \\t]*(?:[=:][ \\t]*)?");
+            Pattern.compile("[ \\t]*(?:export[ \\t]+)?([^\\s=:]+)[ \\t]*(?:[=:][ \\t]*)?");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+
+    /**
+     * The content of a file.
+     *
+     * @param unsetLines the lines that refer to a variable that is not set
+     * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads differently
+     */
+    record Parsed(SequencedMap<String, String> variables, Set<Integer> unsetLines, Set<Integer> interpretedLines) {}
 
     private final String text;
     private final Function<String, Optional<String>> around;
     private final SequencedMap<String, String> found = new LinkedHashMap<>();
+    private final Set<Integer> unsetLines = new TreeSet<>();
+    private final Set<Integer> interpretedLines = new TreeSet<>();
     private int at;
+    private int lineNumber = 1;
 
     private EnvFile(String text, Function<String, Optional<String>> around) {
         this.text = text.replace("\r\n", "\n");
@@ -29,12 +44,15 @@ final class EnvFile {
     }
 
     /** The variables of a file, in its order. Fails with a sentence that names a line and no value. */
-    static SequencedMap<String, String> read(String text, Function<String, Optional<String>> around) throws Wrong {
+    static Parsed read(String text, Function<String, Optional<String>> around) throws Wrong {
         EnvFile file = new EnvFile(text, around);
         while (file.at < file.text.length()) {
+            int start = file.at;
             file.line();
+            String consumed = file.text.substring(start, Math.min(file.at, file.text.length()));
+            file.lineNumber += (int) consumed.chars().filter(each -> each == '\n').count();
         }
-        return file.found;
+        return new Parsed(file.found, file.unsetLines, file.interpretedLines);
     }
 
     /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
@@ -60,18 +78,22 @@ final class EnvFile {
         }
         Matcher beginning = BEGINNING.matcher(text).region(at, end);
         if (!beginning.lookingAt()) {
-            throw new Wrong("Line " + number(at) + " is not NAME=text.");
+            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
         }
         String name = beginning.group(1);
         String written = beginning.group();
         at = beginning.end();
         if (written.indexOf('=') < 0 && written.indexOf(':') < 0) {
             if (at < end) {
-                throw new Wrong("Line " + number(at) + " is not NAME=text.");
+                throw new Wrong("Line " + lineNumber + " is not NAME=text.");
             }
             around.apply(name).ifPresent(value -> found.put(name, value));
         } else {
-            found.put(name, value(end));
+            String value = value(end);
+            found.put(name, value);
+            if (!line.stripLeading().equals(name + "=" + value)) {
+                interpretedLines.add(lineNumber);
+            }
         }
         at = endOfLine(at) + 1;
     }
@@ -81,11 +103,18 @@ final class EnvFile {
         if (first == '\'' || first == '"') {
             int close = closing(first);
             String inner = text.substring(at + 1, close);
+            String rest = text.substring(close + 1, endOfLine(close)).strip();
+            if (!rest.isEmpty() && !rest.startsWith("#")) {
+                if (close > end) {
+                    throw new Wrong("The quoted value that starts on line " + lineNumber + " is followed by more text.");
+                }
+                return text.substring(at, end);
+            }
             at = close + 1;
             return first == '\'' ? inner : filled(unescaped(inner));
         }
         String plain = text.substring(at, end);
-        int comment = plain.startsWith("#") ? 0 : plain.indexOf(" #");
+        int comment = plain.startsWith("#") && Character.isWhitespace(text.charAt(at - 1)) ? 0 : plain.indexOf(" #");
         return filled((comment < 0 ? plain : plain.substring(0, comment)).strip());
     }
 
@@ -97,29 +126,27 @@ final class EnvFile {
                 return index;
             }
         }
-        throw new Wrong("A quote on line " + number(at) + " is not closed.");
+        throw new Wrong("A quote on line " + lineNumber + " is not closed.");
     }
 
     private String filled(String plain) throws Wrong {
         Function<String, Optional<String>> all =
                 name -> around.apply(name).or(() -> Optional.ofNullable(found.get(name)));
-        return new Interpolation(all, _ -> {}).of(plain);
+        return new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
     }
 
     private static String unescaped(String inner) {
-        return inner.replace("\\n", "\n")
-                .replace("\\r", "\r")
-                .replace("\\t", "\t")
-                .replace("\\\"", "\"")
-                .replace("\\\\", "\\");
+        return ESCAPE.matcher(inner).replaceAll(escape -> Matcher.quoteReplacement(switch (escape.group(1)) {
+            case "n" -> "\n";
+            case "r" -> "\r";
+            case "t" -> "\t";
+            case "$" -> "$$";
+            default -> escape.group(1);
+        }));
     }
 
     private int endOfLine(int from) {
         int end = text.indexOf('\n', from);
         return end < 0 ? text.length() : end;
-    }
-
-    private long number(int offset) {
-        return text.substring(0, offset).lines().count() + (offset == 0 || text.charAt(offset - 1) == '\n' ? 1 : 0);
     }
 }

@@ -3,6 +3,7 @@ package io.skep.swarm.stack;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.Reading.EnvFormat;
 import io.skep.swarm.stack.Yaml.Mapping;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +47,7 @@ final class EnvironmentLowering {
         Map<String, Value> found = new TreeMap<>();
         written.stack()
                 .reading()
-                .variables(path, raw, required, written.stack().variables(), file.range())
+                .variables(path, raw ? EnvFormat.RAW : EnvFormat.SERVICE, required, written.stack().variables(), file.range())
                 .ifPresent(variables -> variables.forEach((name, text) -> found.put(name, Values.text(text))));
         return found;
     }

@@ -71,6 +71,6 @@ final class Extends {
             return rest;
         }
         Mapping whole = whole(found, otherName, other.get(), otherPath.orElse(path), longer);
-        return Merge.of(whole, rest, "services." + name);
+        return Merge.of(whole, rest, MergeRule.child("services", name));
     }
 }

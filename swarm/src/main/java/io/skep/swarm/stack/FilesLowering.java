@@ -37,8 +37,17 @@ final class FilesLowering {
                         .put("source", reference.get(), "source", place)
                         .put("target", Values.text(file.text("target").orElse(root + source)), "target", place);
                 Written.scalars(file, block.get(), "uid", "gid");
+                file.get("mode").ifPresent(mode -> warnIfDecimal(written, section, mode));
                 file.get("mode").ifPresent(mode -> block.get().put("mode", octal(mode), "mode", mode.range()));
             }
+        }
+    }
+
+    private static void warnIfDecimal(Written written, String section, Yaml mode) {
+        if (mode instanceof Scalar scalar && scalar.kind() == Kind.NUMBER && scalar.text().matches("[1-7][0-7]{2,3}")) {
+            written.warn("File mode is decimal", section + ".mode",
+                    "%s is a decimal number, which is mode 0%o. For an octal mode, write 0%s."
+                            .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()), mode.range());
         }
     }
 

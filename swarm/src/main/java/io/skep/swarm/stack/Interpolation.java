@@ -30,6 +30,10 @@ final class Interpolation {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Pattern OPERATION = Pattern.compile(":?[-?+]");
 
+    private static final int MAX_DEPTH = 100;
+    private static final int MAX_GROWTH = 1 << 20;
+    private static final int MAX_QUOTED = 40;
+
     private final Function<String, Optional<String>> variables;
     private final Consumer<String> unset;
 
@@ -44,6 +48,15 @@ final class Interpolation {
 
     /** The text with its variables filled in. */
     String of(String text) throws Wrong {
+        return expand(text, false);
+    }
+
+    /** Like {@link #of}, but keeps a dollar sign that starts no variable, as Docker does in env files and default values. */
+    String lenient(String text) throws Wrong {
+        return expand(text, true);
+    }
+
+    private String expand(String text, boolean lenient) throws Wrong {
         StringBuilder filled = new StringBuilder();
         int at = 0;
         while (at < text.length()) {
@@ -52,13 +65,16 @@ final class Interpolation {
                 break;
             }
             filled.append(text, at, dollar);
-            at = variable(text, dollar + 1, filled);
+            at = variable(text, dollar + 1, filled, lenient);
+            if (filled.length() - text.length() > MAX_GROWTH) {
+                throw new Wrong("Variables may add at most 1 MiB to a value.");
+            }
         }
         return filled.append(text, at, text.length()).toString();
     }
 
     /** Fills in what stands after a dollar, and gives the place behind it. */
-    private int variable(String text, int at, StringBuilder filled) throws Wrong {
+    private int variable(String text, int at, StringBuilder filled, boolean lenient) throws Wrong {
         if (text.startsWith("$", at)) {
             filled.append('$');
             return at + 1;
@@ -67,6 +83,10 @@ final class Interpolation {
         int start = braces ? at + 1 : at;
         Matcher name = NAME.matcher(text).region(start, text.length());
         if (!name.lookingAt()) {
+            if (lenient && !braces) {
+                filled.append('$');
+                return at;
+            }
             throw new Wrong("After a dollar must come the name of a variable; a dollar itself is written $$.");
         }
         if (!braces) {
@@ -84,17 +104,18 @@ final class Interpolation {
             return plain(name);
         }
         if (!operation.lookingAt()) {
-            throw new Wrong("In \"${" + name + rest + "}\" must come one of :- - :? ? :+ + after the name.");
+            String quoted = rest.length() > MAX_QUOTED ? rest.substring(0, MAX_QUOTED) + "..." : rest;
+            throw new Wrong("In \"${" + name + quoted + "}\" must come one of :- - :? ? :+ + after the name.");
         }
         String word = rest.substring(operation.end());
         boolean emptyCounts = operation.group().length() == 2;
         Optional<String> value = variables.apply(name).filter(found -> !(emptyCounts && found.isEmpty()));
         return switch (operation.group().charAt(operation.group().length() - 1)) {
-            case '-' -> value.isPresent() ? value.get() : of(word);
-            case '+' -> value.isPresent() ? of(word) : "";
+            case '-' -> value.isPresent() ? value.get() : lenient(word);
+            case '+' -> value.isPresent() ? lenient(word) : "";
             default -> {
                 if (value.isEmpty()) {
-                    throw new Wrong("The variable " + name + " is required" + (word.isEmpty() ? "." : ": " + of(word)));
+                    throw new Wrong("The variable " + name + " is required" + (word.isEmpty() ? "." : ": " + lenient(word)));
                 }
                 yield value.get();
             }
@@ -114,6 +135,9 @@ final class Interpolation {
         for (int at = from; at < text.length(); at++) {
             if (text.charAt(at) == '{' && text.charAt(at - 1) == '$') {
                 depth++;
+                if (depth > MAX_DEPTH) {
+                    throw new Wrong("Variables may be nested at most " + MAX_DEPTH + " levels deep.");
+                }
             } else if (text.charAt(at) == '}') {
                 depth--;
                 if (depth == 0) {

@@ -13,10 +13,15 @@ final class LoggingLowering {
                 .filter(logging -> !logging.entries().isEmpty())
                 .ifPresent(logging -> written.draft()
                         .block("log", "logging", written.place("logging"))
-                        .ifPresent(log -> lower(logging, log)));
+                        .ifPresent(log -> lower(written, logging, log)));
     }
 
-    private static void lower(Mapping logging, Draft log) {
+    private static void lower(Written written, Mapping logging, Draft log) {
+        if (logging.text("driver").isEmpty()) {
+            written.warn("Logging driver not set", "logging",
+                    "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
+                    written.place("logging"));
+        }
         log.put("driver", Values.text(logging.text("driver").orElse("json-file")), "driver", logging.place("driver"));
         logging.get("options")
                 .ifPresent(options ->

@@ -26,7 +26,7 @@ final class Merge {
     static Mapping of(Mapping earlier, Mapping later, String path) {
         SequencedMap<String, Entry> merged = new LinkedHashMap<>(earlier.entries());
         later.entries().forEach((key, entry) -> {
-            String inner = path.isEmpty() ? key : path + "." + key;
+            String inner = MergeRule.child(path, key);
             Entry before = merged.get(key);
             switch (entry.value().merging()) {
                 case RESET -> merged.remove(key);
@@ -34,7 +34,7 @@ final class Merge {
                 case USUAL ->
                     merged.put(
                             key,
-                            before == null
+                            before == null || MergeRule.isDictionary(path)
                                     ? entry
                                     : new Entry(entry.place(), value(before.value(), entry.value(), inner)));
             }
@@ -78,6 +78,7 @@ final class Merge {
             case REPLACE -> after;
             case DICTIONARY -> usual(dictionary(before), dictionary(after), path);
             case NAMES -> usual(names(before), names(after), path);
+            case HOSTS -> usual(hosts(before), hosts(after), path);
             case TARGETS -> targets(Yaml.items(before), after, path);
             case DRIVER -> sameDriver(before, after) ? usual(before, after, path) : after;
             case USUAL -> usual(before, after, path);
@@ -137,6 +138,19 @@ final class Merge {
         return new Mapping(entries, list.range(), list.merging());
     }
 
+    /** Converts {@code extra_hosts} in either syntax to a list of {@code HOST:ADDRESS}. */
+    static Yaml hosts(Yaml value) {
+        Stream<Yaml> hosts = value instanceof Mapping mapping
+                ? mapping.entries().entrySet().stream()
+                        .flatMap(host -> Written.texts(host.getValue().value()).stream()
+                                .<Yaml>map(address -> Yaml.text(host.getKey() + ":" + address, host.getValue().place())))
+                : Yaml.items(value).stream()
+                        .map(item -> Yaml.text(item)
+                                .<Yaml>map(text -> Yaml.text(text.replaceFirst("[=:]", ":"), item.range()))
+                                .orElse(item));
+        return new Items(hosts.toList(), value.range());
+    }
+
     private static Yaml targets(List<Yaml> before, Yaml after, String path) {
         SequencedMap<String, Yaml> all = new LinkedHashMap<>();
         Stream.concat(before.stream(), Yaml.items(after).stream())
@@ -146,14 +160,28 @@ final class Merge {
 
     /** What tells two items of such a list apart. */
     private static String target(Yaml item, String key) {
-        if (item instanceof Mapping mapping) {
-            return key.equals("ports")
-                    ? Stream.of("host_ip", "published", "target", "protocol")
-                            .map(part -> mapping.text(part).orElse(part.equals("protocol") ? "tcp" : ""))
-                            .reduce("", (one, other) -> one + ":" + other)
-                    : mapping.text("target").or(() -> mapping.text("source")).orElse("");
+        if (key.equals("ports")) {
+            return port(item);
         }
         String text = Yaml.text(item).orElse("");
-        return key.equals("volumes") ? ShortVolume.parse(text).target() : text;
+        String target = item instanceof Mapping mapping
+                ? mapping.text("target").or(() -> mapping.text("source")).orElse("")
+                : key.equals("volumes") ? ShortVolume.parse(text).target() : text;
+        String directory = key.equals("secrets") ? "/run/secrets/" : "/";
+        return target.startsWith("/") ? target : directory + target;
+    }
+
+    /** Identifies a port in either syntax by its protocol and published port, or by its target if none is published. */
+    private static String port(Yaml item) {
+        if (item instanceof Mapping mapping) {
+            return port(mapping.text("published").orElse(""), mapping.text("target").orElse(""), mapping.text("protocol").orElse("tcp"));
+        }
+        String[] protocol = Yaml.text(item).orElse("").split("/", 2);
+        String[] parts = protocol[0].split(":", -1);
+        return port(parts.length > 1 ? parts[parts.length - 2] : "", parts[parts.length - 1], protocol.length > 1 ? protocol[1] : "tcp");
+    }
+
+    private static String port(String published, String target, String protocol) {
+        return (published.isEmpty() || published.equals("0") ? ":" + target : published) + "/" + protocol;
     }
 }

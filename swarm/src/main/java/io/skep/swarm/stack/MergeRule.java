@@ -16,11 +16,13 @@ enum MergeRule {
     NAMES,
     /** Lists in which the later of two with the same target counts. */
     TARGETS,
+    /** Host entries in either syntax are joined. */
+    HOSTS,
     /** What belongs to another driver goes with it. */
     DRIVER;
 
     private static final Set<String> DICTIONARIES = Set.of(
-            "environment", "labels", "annotations", "sysctls", "extra_hosts", "args", "driver_opts", "storage_opt");
+            "environment", "labels", "annotations", "sysctls", "args", "driver_opts", "storage_opt");
     private static final Map<String, MergeRule> IN_SERVICES = Map.of(
             "command", REPLACE,
             "entrypoint", REPLACE,
@@ -30,9 +32,20 @@ enum MergeRule {
             "volumes", TARGETS,
             "secrets", TARGETS,
             "configs", TARGETS,
+            "extra_hosts", HOSTS,
             "logging", DRIVER);
     private static final Pattern SERVICE = Pattern.compile("services\\.[^.]+\\.([a-z_]+)");
     private static final Pattern TEST = Pattern.compile("services\\..+\\.healthcheck\\.test");
+
+    /** Appends a key to a path. Dots in the key, as in a service named {@code web.app}, do not separate. */
+    static String child(String path, String key) {
+        return (path.isEmpty() ? "" : path + ".") + key.replace('.', '/');
+    }
+
+    /** Whether the mapping at a path is a dictionary of a resource, in which a name without a value overrides. */
+    static boolean isDictionary(String path) {
+        return of(path) == DICTIONARY && path.indexOf('.') != path.lastIndexOf('.');
+    }
 
     /** The rule of a key by its path: {@code services.web.command}. */
     static MergeRule of(String path) {

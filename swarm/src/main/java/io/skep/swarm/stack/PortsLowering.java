@@ -50,7 +50,7 @@ final class PortsLowering {
             written.wrong("ports", "A port is a number such as 8080.", port.range());
             return;
         }
-        if (published.isPresent() && published.get().length() > target.get().length()) {
+        if (published.isPresent() && published.get().length() != target.get().length()) {
             written.leftOut(
                     "ports.published", "A swarm takes no port out of a range. Name one.", port.place("published"));
             published = Optional.empty();
@@ -75,7 +75,11 @@ final class PortsLowering {
             written.leftOut("ports.host_ip", EVERY_ADDRESS, place);
         }
         Optional<Span> published = Optional.ofNullable(parts.group(2)).flatMap(PortsLowering::span);
-        if (published.isPresent() && published.get().length() != target.get().length()) {
+        if (published.isEmpty() && parts.group(2) != null && !parts.group(2).isEmpty()) {
+            written.wrong("ports", "A published port is a number up to 65535, or an ascending range of them.", place);
+            return;
+        }
+        if (published.isPresent() && target.get().length() > 1 && published.get().length() != target.get().length()) {
             written.leftOut("ports", "A swarm takes no port out of a range. Name one.", place);
             published = Optional.empty();
         }
@@ -90,11 +94,12 @@ final class PortsLowering {
 
     private static void publish(
             Written written, Span target, Optional<Span> published, String protocol, String mode, Range place) {
-        for (int index = 0; index < target.length(); index++) {
+        int count = Math.max(target.length(), published.map(Span::length).orElse(0));
+        for (int index = 0; index < count; index++) {
             Optional<Draft> port = written.draft().block("port", "ports", place);
             if (port.isPresent()) {
                 port.get()
-                        .put("target", Values.number(target.first() + index), "target", place)
+                        .put("target", Values.number(Math.min(target.first() + index, target.last())), "target", place)
                         .put("protocol", Values.text(protocol), "protocol", place)
                         .put("mode", Values.text(mode), "mode", place);
                 if (published.isPresent()) {

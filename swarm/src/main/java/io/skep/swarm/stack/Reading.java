@@ -1,23 +1,31 @@
 package io.skep.swarm.stack;
 
+import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.topology.Beside;
 import io.skep.swarm.stack.Yaml.Mapping;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Reads the files of one stack, and reports what cannot be read where it is asked for. Used by one thread. */
 final class Reading {
 
+    private static final int MAX_LISTED_LINES = 20;
+
+    private final Set<String> warned = new TreeSet<>();
     private final Beside beside;
     private final Diagnostics problems;
     private final TreeSet<String> toldUnset = new TreeSet<>();
@@ -49,12 +57,33 @@ final class Reading {
         }
     }
 
+    /** How a file of variables is used, which decides how it is parsed. */
+    enum EnvFormat {
+        /** Variables for interpolation, such as {@code .env}. */
+        INTERPOLATION,
+        /** A service's {@code env_file}. */
+        SERVICE,
+        /** A service's {@code env_file} with {@code format: raw}. */
+        RAW
+    }
+
     /** The variables of a file; empty where it cannot be read, which is an error only where it is required. */
     Optional<SequencedMap<String, String>> variables(
-            String path, boolean raw, boolean required, Variables around, Range asked) {
+            String path, EnvFormat format, boolean required, Variables around, Range asked) {
         try {
-            String text = new String(beside.bytes(path), StandardCharsets.UTF_8);
-            return Optional.of(raw ? EnvFile.raw(text, around::text) : EnvFile.read(text, around::text));
+            String text = decoded(path, asked);
+            if (format == EnvFormat.RAW) {
+                return Optional.of(EnvFile.raw(text, around::text));
+            }
+            EnvFile.Parsed parsed = EnvFile.read(text, around::text);
+            warn("Variable not set", path, parsed.unsetLines(),
+                    "a dollar sign starts the name of a variable that is not set. To keep the dollar sign, write $$.", asked);
+            if (format == EnvFormat.SERVICE) {
+                warn("env_file differs from docker stack deploy", path, parsed.interpretedLines(),
+                        "skep interprets quotes, comments, spaces, colons and variables as docker compose does, while"
+                                + " docker stack deploy takes them literally. To do the same, set \"format: raw\".", asked);
+            }
+            return Optional.of(parsed.variables());
         } catch (NoSuchFileException missing) {
             if (required) {
                 unreadable(path, missing, asked);
@@ -67,6 +96,27 @@ final class Reading {
         return Optional.empty();
     }
 
+    private String decoded(String path, Range asked) throws IOException {
+        byte[] bytes = beside.bytes(path);
+        try {
+            return UserFiles.decode(bytes);
+        } catch (CharacterCodingException invalid) {
+            problems.add(Diagnostic.warning("File is not UTF-8",
+                    path + " has bytes that are not valid UTF-8, which are replaced. Save the file as UTF-8.", asked));
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Warns once per file. The message has line numbers only, because the lines may hold passwords. */
+    private void warn(String summary, String path, Set<Integer> lines, String detail, Range asked) {
+        if (!lines.isEmpty() && warned.add(summary + ":" + path)) {
+            String numbers = lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
+            String more = lines.size() > MAX_LISTED_LINES ? " and more" : "";
+            problems.add(Diagnostic.warning(
+                    summary, path + (lines.size() == 1 ? ", line " : ", lines ") + numbers + more + ": " + detail, asked));
+        }
+    }
+
     /** The variables with those of {@code .env} in a folder under them. */
     Variables withDotEnv(Variables variables, String folder, Range asked) {
         return variables.under(fileVariables(new FilePaths(folder).of(".env"), false, variables, asked));
@@ -75,7 +125,7 @@ final class Reading {
     /** The variables of a file, each with where its value is to be had again. */
     Map<String, FileVariable> fileVariables(String path, boolean required, Variables around, Range asked) {
         Map<String, FileVariable> found = new TreeMap<>();
-        variables(path, false, required, around, asked)
+        variables(path, EnvFormat.INTERPOLATION, required, around, asked)
                 .ifPresent(read -> bytes(path, asked).ifPresent(bytes -> {
                     String text = new String(bytes, StandardCharsets.UTF_8);
                     read.forEach((name, value) -> found.put(name, FileVariable.of(path, text, name, value)));

@@ -33,22 +33,21 @@ final class ResourcesLowering {
 
     private static void amount(
             Written written, Mapping from, String key, String block, String attribute, String older) {
-        String path = "deploy.resources." + block + "." + key;
         if (from.text(key).isPresent()) {
-            inner(written, block, path, from).ifPresent(draft -> Written.scalar(from, key, key, draft, attribute));
+            inner(written, block, from).ifPresent(draft -> Written.scalar(from, key, key, draft, attribute));
         } else if (!older.isEmpty()
                 && written.service()
                         .text(older)
                         .filter(text -> !text.startsWith("-"))
                         .isPresent()) {
-            inner(written, block, older, written.service())
+            inner(written, block, written.service())
                     .ifPresent(draft -> Written.scalar(written.service(), older, older, draft, attribute));
         }
     }
 
-    private static Optional<Draft> inner(Written written, String block, String path, Mapping from) {
+    private static Optional<Draft> inner(Written written, String block, Mapping from) {
         return written.draft()
-                .block("resources", path, from.range())
+                .block("resources", "deploy.resources", from.range())
                 .flatMap(resources -> resources.block(block, block, from.range()));
     }
 
@@ -63,7 +62,7 @@ final class ResourcesLowering {
             }
         }
         if (!amounts.isEmpty()) {
-            inner(written, "reservations", "deploy.resources.reservations", reservations)
+            inner(written, "reservations", reservations)
                     .ifPresent(draft -> draft.put(
                             "generic",
                             Written.entries(amounts),

@@ -2,13 +2,15 @@ package io.skep.swarm.stack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Splits a command as a POSIX shell does, with quotes and backslashes and nothing else. Pure. */
+/** Splits a command as Docker does, with quotes and backslashes and nothing else. Pure. */
 final class ShellWords {
 
     private ShellWords() {}
 
-    static List<String> split(String text) {
+    /** Returns the words, or empty if a quote is not closed. */
+    static Optional<List<String>> split(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean begun = false;
@@ -17,9 +19,7 @@ final class ShellWords {
             char each = text.charAt(at);
             if (each == '\\' && quote != '\'' && at + 1 < text.length()) {
                 at++;
-                char next = text.charAt(at);
-                word.append(quote == '"' && next != '"' && next != '\\' ? "\\" : "")
-                        .append(next);
+                word.append(text.charAt(at));
                 begun = true;
             } else if (quote == 0 && (each == '\'' || each == '"')) {
                 quote = each;
@@ -40,6 +40,6 @@ final class ShellWords {
         if (begun) {
             words.add(word.toString());
         }
-        return words;
+        return quote == 0 ? Optional.of(words) : Optional.empty();
     }
 }

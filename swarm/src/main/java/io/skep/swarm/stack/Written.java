@@ -1,5 +1,6 @@
 package io.skep.swarm.stack;
 
+import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -65,6 +66,11 @@ record Written(String name, Mapping service, Draft draft, StackModel stack) {
     /** Tells that a key is wrong. */
     void wrong(String key, String why, Range place) {
         stack.leftOut().problems().error("Invalid Compose file", "\"" + path(key) + "\": " + why, place);
+    }
+
+    /** Warns about a key that is applied, but probably not as intended. */
+    void warn(String summary, String key, String why, Range place) {
+        stack.leftOut().problems().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + why, place));
     }
 
     /** The texts of a list, or of one text. */

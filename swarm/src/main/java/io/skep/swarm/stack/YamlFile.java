@@ -78,7 +78,7 @@ final class YamlFile {
                 .build();
         try {
             Iterator<Event> events =
-                    new Parse(settings).parseString(source.text()).iterator();
+                    new Parse(settings).parseString(YamlTabs.asSpaces(source.text(), settings)).iterator();
             Yaml root = new YamlFile(source, problems, events).root();
             if (root instanceof Mapping mapping) {
                 return Optional.of(mapping);
@@ -98,23 +98,30 @@ final class YamlFile {
         return Optional.empty();
     }
 
+    /** Returns the only document with content. Empty documents after it, as a closing {@code ---} leaves, are ignored. */
     private Yaml root() {
-        Yaml root = new Mapping(Map.of(), source.range(0, 0));
-        boolean seen = false;
+        List<Yaml> documents = new ArrayList<>();
         while (events.hasNext()) {
             Event event = events.next();
             switch (event.getEventId()) {
-                case StreamStart, StreamEnd, DocumentEnd, Comment -> {}
-                case DocumentStart -> {
-                    if (seen) {
+                case StreamStart, StreamEnd, DocumentStart, DocumentEnd, Comment -> {}
+                default -> {
+                    Yaml document = value(event);
+                    if (documents.isEmpty()) {
+                        documents.add(document);
+                    } else if (!Yaml.nothing(document)) {
                         throw refuse("Several documents", "A Compose file holds one document of YAML.", range(event));
                     }
-                    seen = true;
                 }
-                default -> root = value(event);
             }
         }
-        return root;
+        if (documents.isEmpty() || Yaml.nothing(documents.getFirst())) {
+            throw refuse(
+                    "Empty Compose file",
+                    source.name() + " has no content. Restore the file, or remove it from the stack.",
+                    source.range(0, 0));
+        }
+        return documents.getFirst();
     }
 
     private Yaml value(Event event) {
