@@ -90,11 +90,13 @@ final class SshConfig {
         return Values.textOf(host.outputs(), "name").orElse(host.address().name());
     }
 
-    private static void put(Path path, String content) {
+    /** Writes the file, creating its directory if needed. Empty content deletes the file. */
+    static void put(Path path, String content) {
         try {
             if (content.isEmpty()) {
                 Files.deleteIfExists(path);
             } else {
+                Files.createDirectories(path.toAbsolutePath().getParent());
                 Files.writeString(path, content);
             }
         } catch (IOException failed) {
