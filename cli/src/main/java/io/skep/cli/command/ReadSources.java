@@ -46,9 +46,7 @@ final class ReadSources implements Sources {
     private synchronized Documents documents() {
         Documents parsed = documents;
         if (parsed == null) {
-            parsed = new Documents(files.stream()
-                    .map(ReadSources::parsed)
-                    .toList());
+            parsed = new Documents(files.stream().map(ReadSources::parsed).toList());
             documents = parsed;
         }
         return parsed;

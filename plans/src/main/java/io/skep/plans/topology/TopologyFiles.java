@@ -107,7 +107,10 @@ final class TopologyFiles {
 
     private List<Path> list(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isRegularFile).filter(file -> !DirectoryFiles.isMetadata(file)).sorted().toList();
+            return files.filter(Files::isRegularFile)
+                    .filter(file -> !DirectoryFiles.isMetadata(file))
+                    .sorted()
+                    .toList();
         } catch (IOException failure) {
             diagnostics.add(
                     Diagnostic.error("Folder cannot be read", "Reading " + folder + " failed: " + failure + "."));

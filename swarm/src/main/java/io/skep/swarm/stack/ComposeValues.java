@@ -17,11 +17,26 @@ final class ComposeValues {
     /** The depth of a resource's own keys, as in {@code volumes.data.external}. */
     private static final int RESOURCE_DEPTH = 2;
 
-    private static final Set<String> BOOLEANS = Set.of("attachable", "create_host_path", "disable", "enable_ipv4", "enable_ipv6",
-            "external", "init", "internal", "nocopy", "oom_kill_disable", "privileged", "read_only", "required", "stdin_open", "tty");
+    private static final Set<String> BOOLEANS = Set.of(
+            "attachable",
+            "create_host_path",
+            "disable",
+            "enable_ipv4",
+            "enable_ipv6",
+            "external",
+            "init",
+            "internal",
+            "nocopy",
+            "oom_kill_disable",
+            "privileged",
+            "read_only",
+            "required",
+            "stdin_open",
+            "tty");
 
     /** The keys that hold settings of the specification. Under all others, users choose the keys. */
-    private static final Set<String> NESTED = Set.of("bind", "env_file", "external", "healthcheck", "volume", "volumes");
+    private static final Set<String> NESTED =
+            Set.of("bind", "env_file", "external", "healthcheck", "volume", "volumes");
 
     private final Diagnostics problems;
 
@@ -36,7 +51,8 @@ final class ComposeValues {
     private Mapping mapping(Mapping mapping, int depth) {
         SequencedMap<String, Entry> entries = new LinkedHashMap<>();
         mapping.entries().forEach((key, entry) -> {
-            boolean emptyName = key.equals("name") && Yaml.text(entry.value()).filter(String::isEmpty).isPresent();
+            boolean emptyName = key.equals("name")
+                    && Yaml.text(entry.value()).filter(String::isEmpty).isPresent();
             if (!emptyName || depth < RESOURCE_DEPTH) {
                 entries.put(key, new Entry(entry.place(), value(key, entry.value(), depth)));
             }
@@ -54,7 +70,11 @@ final class ComposeValues {
         }
         return value instanceof Mapping mapping
                 ? mapping(mapping, depth + 1)
-                : new Items(Yaml.items(value).stream().map(item -> value(key, item, depth)).toList(), value.range());
+                : new Items(
+                        Yaml.items(value).stream()
+                                .map(item -> value(key, item, depth))
+                                .toList(),
+                        value.range());
     }
 
     private Scalar bool(String key, Scalar scalar) {

@@ -42,10 +42,15 @@ final class ContainerLowering {
 
     private static void words(Written written, String key, String attribute) {
         written.service().get(key).ifPresent(value -> {
-            Yaml.text(value).map(ShellWords::split).orElseGet(() -> Optional.of(Written.texts(value)))
+            Yaml.text(value)
+                    .map(ShellWords::split)
+                    .orElseGet(() -> Optional.of(Written.texts(value)))
                     .ifPresentOrElse(
                             words -> written.draft().put(attribute, Values.texts(words), key, written.place(key)),
-                            () -> written.wrong(key, "A quote is not closed. Close it, or write the command as a list.", value.range()));
+                            () -> written.wrong(
+                                    key,
+                                    "A quote is not closed. Close it, or write the command as a list.",
+                                    value.range()));
         });
     }
 

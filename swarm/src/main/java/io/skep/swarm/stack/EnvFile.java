@@ -50,7 +50,8 @@ final class EnvFile {
             int start = file.at;
             file.line();
             String consumed = file.text.substring(start, Math.min(file.at, file.text.length()));
-            file.lineNumber += (int) consumed.chars().filter(each -> each == '\n').count();
+            file.lineNumber +=
+                    (int) consumed.chars().filter(each -> each == '\n').count();
         }
         return new Parsed(file.found, file.unsetLines, file.interpretedLines);
     }
@@ -106,7 +107,8 @@ final class EnvFile {
             String rest = text.substring(close + 1, endOfLine(close)).strip();
             if (!rest.isEmpty() && !rest.startsWith("#")) {
                 if (close > end) {
-                    throw new Wrong("The quoted value that starts on line " + lineNumber + " is followed by more text.");
+                    throw new Wrong(
+                            "The quoted value that starts on line " + lineNumber + " is followed by more text.");
                 }
                 return text.substring(at, end);
             }
@@ -136,13 +138,15 @@ final class EnvFile {
     }
 
     private static String unescaped(String inner) {
-        return ESCAPE.matcher(inner).replaceAll(escape -> Matcher.quoteReplacement(switch (escape.group(1)) {
-            case "n" -> "\n";
-            case "r" -> "\r";
-            case "t" -> "\t";
-            case "$" -> "$$";
-            default -> escape.group(1);
-        }));
+        return ESCAPE.matcher(inner)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        switch (escape.group(1)) {
+                            case "n" -> "\n";
+                            case "r" -> "\r";
+                            case "t" -> "\t";
+                            case "$" -> "$$";
+                            default -> escape.group(1);
+                        }));
     }
 
     private int endOfLine(int from) {

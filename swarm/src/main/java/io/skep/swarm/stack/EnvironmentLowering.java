@@ -47,7 +47,12 @@ final class EnvironmentLowering {
         Map<String, Value> found = new TreeMap<>();
         written.stack()
                 .reading()
-                .variables(path, raw ? EnvFormat.RAW : EnvFormat.SERVICE, required, written.stack().variables(), file.range())
+                .variables(
+                        path,
+                        raw ? EnvFormat.RAW : EnvFormat.SERVICE,
+                        required,
+                        written.stack().variables(),
+                        file.range())
                 .ifPresent(variables -> variables.forEach((name, text) -> found.put(name, Values.text(text))));
         return found;
     }

@@ -30,8 +30,9 @@ record FileVariable(String text, Optional<Source> again) {
         return new FileVariable(
                 text,
                 WAYS.stream()
-                        .map(way -> "(?m)^[ \\t]*(?:export[ \\t]+)?" + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*"
-                                + way + "[ \\t\\r]*$")
+                        .map(way -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
+                                + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0")
+                                        .replace(".", "[.]") + "[ \\t]*[=:][ \\t]*" + way + "[ \\t\\r]*$")
                         .filter(pattern ->
                                 first(pattern, file).filter(text::equals).isPresent())
                         .findFirst()

@@ -44,10 +44,15 @@ final class FilesLowering {
     }
 
     private static void warnIfDecimal(Written written, String section, Yaml mode) {
-        if (mode instanceof Scalar scalar && scalar.kind() == Kind.NUMBER && scalar.text().matches("[1-7][0-7]{2,3}")) {
-            written.warn("File mode is decimal", section + ".mode",
+        if (mode instanceof Scalar scalar
+                && scalar.kind() == Kind.NUMBER
+                && scalar.text().matches("[1-7][0-7]{2,3}")) {
+            written.warn(
+                    "File mode is decimal",
+                    section + ".mode",
                     "%s is a decimal number, which is mode 0%o. For an octal mode, write 0%s."
-                            .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()), mode.range());
+                            .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
+                    mode.range());
         }
     }
 

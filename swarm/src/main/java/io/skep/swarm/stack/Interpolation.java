@@ -115,7 +115,8 @@ final class Interpolation {
             case '+' -> value.isPresent() ? lenient(word) : "";
             default -> {
                 if (value.isEmpty()) {
-                    throw new Wrong("The variable " + name + " is required" + (word.isEmpty() ? "." : ": " + lenient(word)));
+                    throw new Wrong(
+                            "The variable " + name + " is required" + (word.isEmpty() ? "." : ": " + lenient(word)));
                 }
                 yield value.get();
             }

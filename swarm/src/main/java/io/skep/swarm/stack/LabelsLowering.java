@@ -32,7 +32,7 @@ final class LabelsLowering {
                     .reading()
                     .variables(
                             Yaml.text(file).orElse(""),
-                            false,
+                            Reading.EnvFormat.INTERPOLATION,
                             true,
                             written.stack().variables(),
                             file.range())

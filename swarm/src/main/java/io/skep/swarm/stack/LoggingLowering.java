@@ -18,7 +18,9 @@ final class LoggingLowering {
 
     private static void lower(Written written, Mapping logging, Draft log) {
         if (logging.text("driver").isEmpty()) {
-            written.warn("Logging driver not set", "logging",
+            written.warn(
+                    "Logging driver not set",
+                    "logging",
                     "Without a driver, skep uses json-file, while docker stack deploy uses the engine's default. Set \"driver\".",
                     written.place("logging"));
         }

@@ -143,7 +143,9 @@ final class Merge {
         Stream<Yaml> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
                         .flatMap(host -> Written.texts(host.getValue().value()).stream()
-                                .<Yaml>map(address -> Yaml.text(host.getKey() + ":" + address, host.getValue().place())))
+                                .<Yaml>map(address -> Yaml.text(
+                                        host.getKey() + ":" + address,
+                                        host.getValue().place())))
                 : Yaml.items(value).stream()
                         .map(item -> Yaml.text(item)
                                 .<Yaml>map(text -> Yaml.text(text.replaceFirst("[=:]", ":"), item.range()))
@@ -174,11 +176,17 @@ final class Merge {
     /** Identifies a port in either syntax by its protocol and published port, or by its target if none is published. */
     private static String port(Yaml item) {
         if (item instanceof Mapping mapping) {
-            return port(mapping.text("published").orElse(""), mapping.text("target").orElse(""), mapping.text("protocol").orElse("tcp"));
+            return port(
+                    mapping.text("published").orElse(""),
+                    mapping.text("target").orElse(""),
+                    mapping.text("protocol").orElse("tcp"));
         }
         String[] protocol = Yaml.text(item).orElse("").split("/", 2);
         String[] parts = protocol[0].split(":", -1);
-        return port(parts.length > 1 ? parts[parts.length - 2] : "", parts[parts.length - 1], protocol.length > 1 ? protocol[1] : "tcp");
+        return port(
+                parts.length > 1 ? parts[parts.length - 2] : "",
+                parts[parts.length - 1],
+                protocol.length > 1 ? protocol[1] : "tcp");
     }
 
     private static String port(String published, String target, String protocol) {

@@ -21,8 +21,8 @@ enum MergeRule {
     /** What belongs to another driver goes with it. */
     DRIVER;
 
-    private static final Set<String> DICTIONARIES = Set.of(
-            "environment", "labels", "annotations", "sysctls", "args", "driver_opts", "storage_opt");
+    private static final Set<String> DICTIONARIES =
+            Set.of("environment", "labels", "annotations", "sysctls", "args", "driver_opts", "storage_opt");
     private static final Map<String, MergeRule> IN_SERVICES = Map.of(
             "command", REPLACE,
             "entrypoint", REPLACE,

@@ -79,7 +79,9 @@ final class PortsLowering {
             written.wrong("ports", "A published port is a number up to 65535, or an ascending range of them.", place);
             return;
         }
-        if (published.isPresent() && target.get().length() > 1 && published.get().length() != target.get().length()) {
+        if (published.isPresent()
+                && target.get().length() > 1
+                && published.get().length() != target.get().length()) {
             written.leftOut("ports", "A swarm takes no port out of a range. Name one.", place);
             published = Optional.empty();
         }

@@ -76,12 +76,20 @@ final class Reading {
                 return Optional.of(EnvFile.raw(text, around::text));
             }
             EnvFile.Parsed parsed = EnvFile.read(text, around::text);
-            warn("Variable not set", path, parsed.unsetLines(),
-                    "a dollar sign starts the name of a variable that is not set. To keep the dollar sign, write $$.", asked);
+            warn(
+                    "Variable not set",
+                    path,
+                    parsed.unsetLines(),
+                    "a dollar sign starts the name of a variable that is not set. To keep the dollar sign, write $$.",
+                    asked);
             if (format == EnvFormat.SERVICE) {
-                warn("env_file differs from docker stack deploy", path, parsed.interpretedLines(),
+                warn(
+                        "env_file differs from docker stack deploy",
+                        path,
+                        parsed.interpretedLines(),
                         "skep interprets quotes, comments, spaces, colons and variables as docker compose does, while"
-                                + " docker stack deploy takes them literally. To do the same, set \"format: raw\".", asked);
+                                + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
+                        asked);
             }
             return Optional.of(parsed.variables());
         } catch (NoSuchFileException missing) {
@@ -101,8 +109,10 @@ final class Reading {
         try {
             return UserFiles.decode(bytes);
         } catch (CharacterCodingException invalid) {
-            problems.add(Diagnostic.warning("File is not UTF-8",
-                    path + " has bytes that are not valid UTF-8, which are replaced. Save the file as UTF-8.", asked));
+            problems.add(Diagnostic.warning(
+                    "File is not UTF-8",
+                    path + " has bytes that are not valid UTF-8, which are replaced. Save the file as UTF-8.",
+                    asked));
             return new String(bytes, StandardCharsets.UTF_8);
         }
     }
@@ -110,10 +120,13 @@ final class Reading {
     /** Warns once per file. The message has line numbers only, because the lines may hold passwords. */
     private void warn(String summary, String path, Set<Integer> lines, String detail, Range asked) {
         if (!lines.isEmpty() && warned.add(summary + ":" + path)) {
-            String numbers = lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
+            String numbers =
+                    lines.stream().limit(MAX_LISTED_LINES).map(String::valueOf).collect(Collectors.joining(", "));
             String more = lines.size() > MAX_LISTED_LINES ? " and more" : "";
             problems.add(Diagnostic.warning(
-                    summary, path + (lines.size() == 1 ? ", line " : ", lines ") + numbers + more + ": " + detail, asked));
+                    summary,
+                    path + (lines.size() == 1 ? ", line " : ", lines ") + numbers + more + ": " + detail,
+                    asked));
         }
     }
 

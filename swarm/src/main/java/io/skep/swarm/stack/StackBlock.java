@@ -88,7 +88,8 @@ public final class StackBlock implements BlockType {
                 new Variables(environment, item.beside().environment(), Map.of()),
                 FilePaths.folder(paths.getFirst()),
                 asked);
-        Mapping files = new ComposeValues(item.problems()).normalize(new ComposeFiles(reading).model(paths, variables, asked));
+        Mapping files =
+                new ComposeValues(item.problems()).normalize(new ComposeFiles(reading).model(paths, variables, asked));
         ComposeSchema.check(files, item.problems());
         if (item.problems().hasErrors()) {
             return List.of();

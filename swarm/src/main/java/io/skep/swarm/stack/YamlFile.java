@@ -77,8 +77,9 @@ final class YamlFile {
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .build();
         try {
-            Iterator<Event> events =
-                    new Parse(settings).parseString(YamlTabs.asSpaces(source.text(), settings)).iterator();
+            Iterator<Event> events = new Parse(settings)
+                    .parseString(YamlTabs.asSpaces(source.text(), settings))
+                    .iterator();
             Yaml root = new YamlFile(source, problems, events).root();
             if (root instanceof Mapping mapping) {
                 return Optional.of(mapping);

@@ -21,7 +21,8 @@ class DockerCompatibilityTest {
     }
 
     private static Stacked merged(String earlier, String later) {
-        Stacked stack = Stacked.of("services: {web: {image: nginx, " + earlier + "}}\nsecrets: {key: {external: true}}");
+        Stacked stack =
+                Stacked.of("services: {web: {image: nginx, " + earlier + "}}\nsecrets: {key: {external: true}}");
         stack.beside.with("later.yaml", "services: {web: {" + later + "}}").set("DB", "production");
         return stack.put("compose", Values.texts(List.of("compose.yaml", "later.yaml")));
     }
@@ -50,7 +51,8 @@ class DockerCompatibilityTest {
 
     @Test
     void env_file_values_stay_whole() {
-        assertThat(envFile("\uFEFFA=#ff8800\r\n2FA=$2y$10\nC=\"pa\\$word\"\nD=\"a\",\"b\"\nE=\"C:\\\\new\"").web("env"))
+        assertThat(envFile("\uFEFFA=#ff8800\r\n2FA=$2y$10\nC=\"pa\\$word\"\nD=\"a\",\"b\"\nE=\"C:\\\\new\"")
+                        .web("env"))
                 .contains("A = \"#ff8800\"", "\"$2y$10\"", "\"pa$word\"", "\\\"a\\\",\\\"b\\\"", "C:\\\\new");
     }
 
@@ -88,7 +90,8 @@ class DockerCompatibilityTest {
     @Test
     void likely_mistakes_are_reported_with_their_keys() {
         assertThat(Stacked.service("logging: {options: {tag: a}}").web("log")).contains("json-file");
-        assertThat(diagnostics(merged("user: a", "secrets: [{source: key, mode: 440}]"))).contains("mode 0670");
+        assertThat(diagnostics(merged("user: a", "secrets: [{source: key, mode: 440}]")))
+                .contains("mode 0670");
         assertThat(diagnostics(Stacked.service("logging: {options: {tag: a}}"))).contains("Logging driver not set");
         assertThat(diagnostics(Stacked.service("deploy: {resources: {limits: {cpus: 1}, reservations: {memory: x}}}")))
                 .contains("services.web.deploy.resources.reservations.memory");
@@ -96,14 +99,19 @@ class DockerCompatibilityTest {
 
     @Test
     void the_later_file_wins() {
-        assertThat(merged("environment: {DB: test}", "environment: [DB]").web("env")).contains("production");
-        assertThat(merged("extra_hosts: ['a:192.0.2.1']", "extra_hosts: {b: 192.0.2.2}").web("hosts"))
+        assertThat(merged("environment: {DB: test}", "environment: [DB]").web("env"))
+                .contains("production");
+        assertThat(merged("extra_hosts: ['a:192.0.2.1']", "extra_hosts: {b: 192.0.2.2}")
+                        .web("hosts"))
                 .isEqualTo("[\"a:192.0.2.1\", \"b:192.0.2.2\"]");
-        assertThat(merged("ports: ['80:80']", "ports: [{target: 80, published: 80, mode: host}]").web("port"))
+        assertThat(merged("ports: ['80:80']", "ports: [{target: 80, published: 80, mode: host}]")
+                        .web("port"))
                 .contains("\"host\"")
                 .doesNotContain("ingress");
-        assertThat(merged("secrets: [key]", "secrets: [{source: key, target: /run/secrets/key}]").web("secret"))
+        assertThat(merged("secrets: [key]", "secrets: [{source: key, target: /run/secrets/key}]")
+                        .web("secret"))
                 .containsOnlyOnce("source");
-        assertThat(MergeRule.of(MergeRule.child("services", "web.app") + ".command")).isEqualTo(MergeRule.REPLACE);
+        assertThat(MergeRule.of(MergeRule.child("services", "web.app") + ".command"))
+                .isEqualTo(MergeRule.REPLACE);
     }
 }

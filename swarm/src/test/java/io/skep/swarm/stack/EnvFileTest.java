@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class EnvFileTest {
 
     private static Map<String, String> read(String text) throws Interpolation.Wrong {
-        return EnvFile.read(text, name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty()).variables();
+        return EnvFile.read(text, name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty())
+                .variables();
     }
 
     @Test
