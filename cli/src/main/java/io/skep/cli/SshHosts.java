@@ -10,6 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.ssh.SshConnections;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Connections over SSH, to the endpoints that hosts' outputs describe. */
 final class SshHosts implements Connections {
@@ -19,19 +20,25 @@ final class SshHosts implements Connections {
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, Duration.ZERO);
+        return connect(host, outputs, Duration.ZERO, _ -> {});
     }
 
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
-        return connect(host, outputs, BOOT);
+        return connect(host, outputs, BOOT, _ -> {});
     }
 
-    private Connection connect(Address host, Entries outputs, Duration patience)
+    @Override
+    public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+            throws RemoteException, InterruptedException {
+        return connect(host, outputs, BOOT, waiting);
+    }
+
+    private Connection connect(Address host, Entries outputs, Duration patience, Consumer<String> waiting)
             throws RemoteException, InterruptedException {
         Endpoint endpoint = Endpoint.fromOutputs(outputs)
                 .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
-        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, patience);
+        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, patience, waiting);
     }
 
     @Override

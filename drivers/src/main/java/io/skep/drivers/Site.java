@@ -3,6 +3,7 @@ package io.skep.drivers;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.Window;
 import io.skep.plans.apply.World;
+import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -40,7 +41,7 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
 
     /** A path as people write it: {@code ~/} is the home folder, a relative one starts at the topology's folder. */
     public Path path(String written) {
-        Path home = Path.of(System.getProperty("user.home"));
+        Path home = HomeDirectory.of(System.getenv());
         if (written.equals("~") || written.startsWith("~/")) {
             return home.resolve(written.substring(Math.min(2, written.length())))
                     .normalize();

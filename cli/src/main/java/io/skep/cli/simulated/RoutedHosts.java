@@ -9,6 +9,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,12 @@ public final class RoutedHosts implements Connections {
     @Override
     public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return SimulatedEndpoint.is(outputs) ? world().connect(host, outputs) : other().connect(host, outputs);
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+            throws RemoteException, InterruptedException {
+        return SimulatedEndpoint.is(outputs) ? world().connect(host, outputs) : other().connect(host, outputs, waiting);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.skep.drivers.generic;
 import io.skep.drivers.HostType;
 import io.skep.drivers.Site;
 import io.skep.plans.remote.Credentials;
+import io.skep.plans.remote.Credentials.Fallback;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
@@ -41,7 +42,7 @@ record Access(Site site) {
 
     private Endpoint behind(Optional<Jump> before, Entries jump, String address, Endpoint host) {
         Credentials own = credentials(jump);
-        boolean says = own.key().isPresent()
+        boolean says = !own.keys().isEmpty()
                 || own.agent().isPresent()
                 || own.password().isPresent();
         Credentials hosts = host.credentials();
@@ -53,7 +54,9 @@ record Access(Site site) {
                         hosts.agent(),
                         hosts.passphrase(),
                         Optional.empty(),
-                        Optional.empty());
+                        Optional.empty(),
+                        hosts.extraKeys(),
+                        configured() ? Fallback.ALL : hosts.fallback());
         Endpoint endpoint = endpoint(address, jump, user(jump, host.user()), used);
         return before.map(endpoint::through).orElse(endpoint);
     }
@@ -80,7 +83,14 @@ record Access(Site site) {
                 Values.textOf(settings, "agent").map(site::path),
                 Credentials.secret(settings, "passphrase"),
                 Credentials.secret(settings, "password"),
-                Credentials.secret(settings, "sudo_password"));
+                Credentials.secret(settings, "sudo_password"),
+                Values.textsOf(settings, "extra_keys").stream().map(site::path).toList(),
+                Values.boolOf(settings, "identities_only").orElse(!configured()) ? Fallback.NONE : Fallback.AGENT);
+    }
+
+    /** With an ssh configuration, ssh's defaults apply. */
+    private boolean configured() {
+        return Values.textOf(site.settings(), "ssh_config").isPresent();
     }
 
     private HostTrust trust(Entries settings) {

@@ -5,6 +5,8 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What is wrong with settings of access that fit their schema, as whole sentences. Pure. */
@@ -12,6 +14,9 @@ final class AccessProblems {
 
     private static final Pattern FINGERPRINT = Pattern.compile("SHA256:[A-Za-z0-9+/]{43}=?");
     private static final Pattern KEY_LINE = Pattern.compile("(?:ssh|ecdsa)-[a-z0-9-]+ [A-Za-z0-9+/]+=*(?: .*)?");
+    private static final Pattern DESTINATION = Pattern.compile("\\s*(?:[a-z]+://)?(?:(?<user>\\S+)@)?"
+            + "(?:\\[(?<bracketed>[^]\\s]+)]|(?<host>[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(?:%[\\w.-]+)?|[^\\s:@/]+))"
+            + "(?::(?<port>\\d+))?/?\\s*");
 
     private final List<String> problems = new ArrayList<>();
 
@@ -33,6 +38,9 @@ final class AccessProblems {
     }
 
     private void check(Entries settings, String where) {
+        Values.textOf(settings, "address")
+                .flatMap(AccessProblems::address)
+                .ifPresent(text -> problems.add(where + text));
         List<String> trusts = List.of("host_key", "host_fingerprint", "known_hosts").stream()
                 .filter(key -> given(settings, key))
                 .toList();
@@ -61,6 +69,23 @@ final class AccessProblems {
         Values.longOf(settings, "port")
                 .filter(port -> port < 1 || port > 65535)
                 .ifPresent(port -> problems.add(where + "port " + port + " is not between 1 and 65535."));
+    }
+
+    /** Recognizes what ssh or a URL would accept in place of a bare name or address. */
+    private static Optional<String> address(String written) {
+        Matcher parts = DESTINATION.matcher(written);
+        if (!parts.matches()) {
+            return Optional.of("address \"" + written + "\" is not a host name or IP address.");
+        }
+        String host = parts.group("bracketed") == null ? parts.group("host") : parts.group("bracketed");
+        // A bracketed IPv6 address alone resolves, and replacing it would replace the host.
+        if (written.equals(host) || written.equals("[" + host + "]")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "address \"" + written + "\" must be only a host name or IP address; write address = \"" + host + "\""
+                        + (parts.group("port") == null ? "" : ", port = " + parts.group("port"))
+                        + (parts.group("user") == null ? "" : ", user = \"" + parts.group("user") + "\"") + ".");
     }
 
     private void checkJump(Entries jump, String where, boolean first) {

@@ -62,7 +62,15 @@ final class AccessSchema {
 
     private static List<Attribute> keys() {
         return List.of(
-                optional("key", new Type.Text(), "Private key file; without it the SSH agent's keys are used."),
+                optional("key", new Type.Text(), "Private key file. Default: the SSH agent's keys, then ~/.ssh/id_*."),
+                optional(
+                        "extra_keys",
+                        new Type.ListOf(new Type.Text(), true),
+                        "More private key files, offered after key."),
+                optional(
+                        "identities_only",
+                        new Type.Bool(),
+                        "Whether the agent's other keys are withheld when key is set. Default: true, or false with ssh_config."),
                 optional("passphrase", new Type.Text(), "Passphrase of the key file; a sensitive variable."),
                 optional("certificate", new Type.Text(), "OpenSSH certificate of the key, id_ed25519-cert.pub."),
                 optional("agent", new Type.Text(), "Socket of the SSH agent. Default: SSH_AUTH_SOCK."),

@@ -31,7 +31,11 @@ public record ConfiguredAccess(Path file, Person person) {
         if (alias.isEmpty()) {
             return settings;
         }
-        HostSettings known = HostSettings.of(file, alias.get(), person);
+        Hop typed = new Hop(
+                alias.get(),
+                Values.textOf(settings, "user"),
+                Values.longOf(settings, "port").map(Long::intValue));
+        HostSettings known = HostSettings.of(file, typed, person);
         Entries all = described(settings, known).with("address", Values.text(known.hostName()));
         if (!(settings.get("jump") instanceof Value.Nothing)) {
             return all;
@@ -47,18 +51,11 @@ public record ConfiguredAccess(Path file, Person person) {
         }
         List<Value> jumps = new ArrayList<>();
         for (Hop hop : host.jumps()) {
-            HostSettings known = HostSettings.of(file, hop.host(), person);
+            HostSettings known = HostSettings.of(file, hop, person);
             if (jumps.isEmpty()) {
                 jumps.addAll(jumps(known, left - 1));
             }
-            Entries typed = Entries.NONE;
-            typed = hop.user().isPresent()
-                    ? typed.with("user", Values.text(hop.user().get()))
-                    : typed;
-            typed = hop.port().isPresent()
-                    ? typed.with("port", Values.number(hop.port().get()))
-                    : typed;
-            jumps.add(described(typed, known).with("address", Values.text(known.hostName())));
+            jumps.add(described(Entries.NONE, known).with("address", Values.text(known.hostName())));
         }
         return jumps;
     }
@@ -68,15 +65,36 @@ public record ConfiguredAccess(Path file, Person person) {
         all = filled(all, "port", Optional.of(Values.number(known.port())));
         boolean says = given(written, "key") || given(written, "agent") || given(written, "password");
         if (!says) {
-            // An agent may hold the key of which only the public half is in a file.
-            boolean inFile = known.agent().isEmpty() || known.keys().stream().anyMatch(Files::exists);
-            all = inFile ? filled(all, "key", one(known.keys())) : all;
-            all = inFile ? filled(all, "certificate", one(known.certificates())) : all;
-            all = filled(all, "agent", known.agent().map(this::text));
+            all = withKeys(filled(all, "agent", known.agent().map(this::text)), known);
         }
         boolean trusts =
                 given(written, "host_key") || given(written, "host_fingerprint") || given(written, "known_hosts");
         return trusts ? all : filled(all, "known_hosts", one(known.knownHosts()));
+    }
+
+    /** ssh skips files that do not exist, but a .pub file is enough to select a key of the agent. */
+    private Entries withKeys(Entries written, HostSettings known) {
+        List<Path> present = known.keys().stream()
+                .filter(key -> Files.exists(key) || Files.exists(Path.of(key + ".pub")))
+                .toList();
+        // If none exists, the first is kept so that a failed login names it.
+        List<Path> keys = present.isEmpty() && known.agent().isEmpty()
+                ? known.keys().stream().limit(1).toList()
+                : present;
+        Entries all = filled(written, "key", keys.stream().findFirst().map(this::text));
+        if (keys.size() > 1) {
+            all = filled(
+                    all,
+                    "extra_keys",
+                    Optional.of(new Items(keys.stream().skip(1).map(this::text).toList())));
+        }
+        if (!keys.isEmpty() && known.identitiesOnly()) {
+            all = filled(all, "identities_only", Optional.of(Values.bool(true)));
+        }
+        return filled(
+                all,
+                "certificate",
+                known.certificates().stream().filter(Files::exists).findFirst().map(this::text));
     }
 
     /** Of several files the first that is there, as ssh would pass over the others. */

@@ -8,6 +8,8 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.HomeDirectory;
+import io.skep.plans.remote.Credentials;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
@@ -18,6 +20,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -71,7 +74,7 @@ class GenericDriverTest {
 
     @Test
     void what_is_not_written_is_root_on_port_22_by_agent_with_the_users_known_hosts() {
-        Path home = Path.of(System.getProperty("user.home"));
+        Path home = HomeDirectory.of(System.getenv());
         assertThat(endpoint(Map.of("address", "a.example")))
                 .isEqualTo(new Endpoint(
                         "a.example",
@@ -83,7 +86,7 @@ class GenericDriverTest {
 
     @Test
     void paths_start_at_the_home_or_at_the_topologys_folder() {
-        Path home = Path.of(System.getProperty("user.home"));
+        Path home = HomeDirectory.of(System.getenv());
         assertThat(endpoint(Map.of("address", "a", "key", "~/.ssh/id_ed25519"))
                         .credentials()
                         .key())
@@ -244,7 +247,7 @@ class GenericDriverTest {
         assertThat(before.entries())
                 .containsEntry("agent", Values.text("/run/agent"))
                 .doesNotContainKey("key");
-        assertThat(after.get("key")).isEqualTo(Values.text(folder.resolve("id").toString()));
+        assertThat(after.get("key")).isEqualTo(Values.text("~/id"));
     }
 
     @Test
@@ -258,7 +261,13 @@ class GenericDriverTest {
     void what_is_not_understood_in_a_configuration_is_told_with_its_line() throws IOException {
         Path file = folder.resolve("config");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
-        for (String wrong : List.of("Match host web", "ProxyCommand nc %h %p", "HostKeyAlias other", "Port none")) {
+        for (String wrong : List.of(
+                "Match exec true\nUser ann",
+                "Match host",
+                "ProxyCommand nc %h %p",
+                "ProxyCommand ssh -i k -W %h:%p b",
+                "HostKeyAlias other",
+                "Port none")) {
             Files.writeString(file, "Host other\n  User ann\nHost web\n  " + wrong + "\n");
 
             assertThatThrownBy(() -> driver.completed(settings, new Folder(folder)))
@@ -268,6 +277,71 @@ class GenericDriverTest {
         }
         assertThatThrownBy(() -> driver.completed(settings.with("ssh_config", Values.text("none")), new Folder(folder)))
                 .hasMessage("There is no file " + folder.resolve("none"));
+    }
+
+    @Test
+    void every_identity_file_that_exists_is_offered_and_then_the_agent_unless_identities_only() throws IOException {
+        Files.createDirectory(folder.resolve(".ssh"));
+        for (String name : List.of("one", "two.pub")) {
+            Files.writeString(folder.resolve(".ssh").resolve(name), "a key");
+        }
+        Files.writeString(folder.resolve("config"), """
+                IdentityFile ~/.ssh/missing
+                IdentityFile ~/.ssh/one
+                IdentityFile ~/.ssh/two
+                CertificateFile ~/.ssh/missing-cert.pub
+                Match user strict
+                  IdentitiesOnly yes
+                """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+        Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "~/config"));
+
+        Entries completed = driver.completed(settings, new Folder(folder));
+        Credentials usual = endpointOf(completed.entries()).credentials();
+        Endpoint strict = endpointOf(driver.completed(settings.with("user", Values.text("strict")), new Folder(folder))
+                .entries());
+
+        assertThat(completed.get("key")).isEqualTo(Values.text("~/.ssh/one"));
+        assertThat(usual.keys()).extracting(key -> key.toFile().getName()).containsExactly("one", "two");
+        assertThat(usual.certificate()).isEmpty();
+        assertThat(usual.fallback()).isEqualTo(Credentials.Fallback.AGENT);
+        assertThat(strict.credentials().fallback()).isEqualTo(Credentials.Fallback.NONE);
+        assertThat(Endpoint.fromOutputs(strict.with(usual).toOutputs())).contains(strict.with(usual));
+    }
+
+    @Test
+    void a_proxy_command_that_only_forwards_is_a_jump() throws IOException {
+        Files.writeString(folder.resolve("config"), "Host web\nProxyCommand ssh -q -p 2200 -W %h:%p bob@gate\n");
+        Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
+
+        Jump.Machine jump = (Jump.Machine)
+                endpointOf(driver.completed(settings, new Folder(folder)).entries())
+                        .via()
+                        .orElseThrow();
+
+        assertThat(jump.endpoint())
+                .extracting(Endpoint::user, Endpoint::address, Endpoint::port)
+                .containsExactly("bob", "gate", 2200);
+        assertThat(jump.endpoint().credentials().fallback()).isEqualTo(Credentials.Fallback.ALL);
+    }
+
+    @Test
+    void an_address_with_a_port_or_user_is_refused_with_the_settings_to_write() {
+        Map.of(
+                        "192.0.2.1:22", "address = \"192.0.2.1\", port = 22.",
+                        "[::1]:2201", "address = \"::1\", port = 2201.",
+                        "ssh://ann@web:2222", "address = \"web\", port = 2222, user = \"ann\".",
+                        "192.0.2.1/24", "is not a host name or IP address.",
+                        "", "is not a host name or IP address.")
+                .forEach(
+                        (address, advice) -> assertThat(driver.problems(Values.textEntries(Map.of("address", address))))
+                                .singleElement()
+                                .asString()
+                                .endsWith(advice));
+        for (String address :
+                List.of("::1", "[::1]", "2001:db8::22", "fe80::1%eth0", "::ffff:192.0.2.1", "my_host.example")) {
+            assertThat(driver.problems(Values.textEntries(Map.of("address", address))))
+                    .isEmpty();
+        }
     }
 
     private record Folder(Path folder) implements Beside {
@@ -288,7 +362,7 @@ class GenericDriverTest {
 
         @Override
         public Map<String, String> environment() {
-            return Map.of();
+            return Map.of("HOME", folder.toString());
         }
     }
 

@@ -28,7 +28,7 @@ record StepWorld(Sight sight, Redaction redaction, String planId, Step step, Sup
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().connect(host, resolution().clear(new Route(sight::outputs).to(host)));
+        return sight.setting().hosts().connect(host, resolution().clear(new Route(sight::outputs).to(host)), this::say);
     }
 
     @Override

@@ -5,11 +5,13 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * What somebody logs in with. Without a key and a password the keys of an SSH agent are used. Secrets are a {@link Value.Secret} or {@link
+ * What somebody logs in with. Without a key and a password the SSH agent's keys and ssh's default identity files are used. Secrets are a {@link Value.Secret} or {@link
  * Value.Masked}, in clear only while a connection is made, and never written.
  *
  * @param key private key file
@@ -18,6 +20,8 @@ import java.util.TreeMap;
  * @param passphrase of the key file
  * @param password of the user, for servers that ask for one
  * @param sudoPassword what sudo is told where it asks; empty: it must not ask
+ * @param extraKeys private key files that are offered after {@code key}
+ * @param fallback what is offered after the key files
  */
 public record Credentials(
         Optional<Path> key,
@@ -25,7 +29,39 @@ public record Credentials(
         Optional<Path> agent,
         Optional<Value> passphrase,
         Optional<Value> password,
-        Optional<Value> sudoPassword) {
+        Optional<Value> sudoPassword,
+        List<Path> extraKeys,
+        Fallback fallback) {
+
+    /** The keys that are offered after the configured ones. */
+    public enum Fallback {
+        /** No others. */
+        NONE,
+        /** Those of the SSH agent. */
+        AGENT,
+        /** Those of the SSH agent, then ssh's default identity files. */
+        ALL
+    }
+
+    public Credentials {
+        extraKeys = List.copyOf(extraKeys);
+    }
+
+    /** Credentials with at most one key file. */
+    public Credentials(
+            Optional<Path> key,
+            Optional<Path> certificate,
+            Optional<Path> agent,
+            Optional<Value> passphrase,
+            Optional<Value> password,
+            Optional<Value> sudoPassword) {
+        this(key, certificate, agent, passphrase, password, sudoPassword, List.of(), Fallback.NONE);
+    }
+
+    /** All configured key files, in the order in which they are offered. */
+    public List<Path> keys() {
+        return Stream.concat(key.stream(), extraKeys.stream()).distinct().toList();
+    }
 
     /** A key file, or where there is none the agent's keys. */
     public static Credentials of(Optional<Path> key) {
@@ -40,6 +76,14 @@ public record Credentials(
         passphrase.ifPresent(secret -> outputs.put("passphrase", secret));
         password.ifPresent(secret -> outputs.put("password", secret));
         sudoPassword.ifPresent(secret -> outputs.put("sudo_password", secret));
+        if (!extraKeys.isEmpty()) {
+            outputs.put(
+                    "extra_keys",
+                    Values.texts(extraKeys.stream().map(Path::toString).toList()));
+        }
+        if (fallback != Fallback.NONE) {
+            outputs.put("fallback_keys", new Text(fallback == Fallback.AGENT ? "agent" : "all"));
+        }
     }
 
     static Credentials fromOutputs(Entries outputs) {
@@ -49,7 +93,13 @@ public record Credentials(
                 Values.textOf(outputs, "agent").map(Path::of),
                 secret(outputs, "passphrase"),
                 secret(outputs, "password"),
-                secret(outputs, "sudo_password"));
+                secret(outputs, "sudo_password"),
+                Values.textsOf(outputs, "extra_keys").stream().map(Path::of).toList(),
+                switch (Values.textOf(outputs, "fallback_keys").orElse("")) {
+                    case "agent" -> Fallback.AGENT;
+                    case "all" -> Fallback.ALL;
+                    default -> Fallback.NONE;
+                });
     }
 
     /** The value under a key, still a secret; empty where there is none. */

@@ -34,6 +34,8 @@ public record Endpoint(
             "address",
             "agent",
             "certificate",
+            "extra_keys",
+            "fallback_keys",
             "host_fingerprint",
             "host_key",
             "key",

@@ -13,13 +13,15 @@ final class CommandInput extends ChannelInput {
 
     private final String host;
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private final Preamble stderr;
     private final Pump complaining;
     private boolean silent = true;
 
     CommandInput(String host, Session.Command command) {
-        super(command.getInputStream());
+        super(new Preamble(command.getInputStream()));
+        this.stderr = new Preamble(command.getErrorStream());
         this.host = host;
-        this.complaining = Pump.start(command.getErrorStream(), err);
+        this.complaining = Pump.start(stderr, err);
     }
 
     @Override
@@ -42,12 +44,15 @@ final class CommandInput extends ChannelInput {
     }
 
     private void explain() throws IOException {
+        boolean complete = false;
         try {
-            complaining.ended(LAST_WORDS);
+            complete = complaining.ended(LAST_WORDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        String reason = err.toString(StandardCharsets.UTF_8).strip();
+        String reason = stderr.started() || !complete
+                ? err.toString(StandardCharsets.UTF_8).strip()
+                : stderr.text();
         if (!reason.isEmpty()) {
             throw new IOException("cannot open the engine's socket on " + host + ": " + reason);
         }

@@ -80,7 +80,7 @@ final class Dialer {
                             OutputStream.nullOutputStream(),
                             SHORT)
                     .in(slot);
-            shell.checkSudo(ended.exit(), ended.err());
+            shell.checkStarted(ended);
             if (ended.exit() != 0) {
                 throw new RemoteException(
                         "there is no socket " + socketPath + " on " + host

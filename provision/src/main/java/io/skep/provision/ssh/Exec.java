@@ -23,8 +23,14 @@ import net.schmizz.sshj.connection.channel.direct.Signal;
  */
 record Exec(String host, String shown, String line, InputStream input, OutputStream out, Duration limit) {
 
-    /** The exit status, what was printed to standard error, and why not all of the input was sent; empty where it was. */
-    record Ended(int exit, String err, Optional<IOException> unsent) {}
+    /**
+     * How a command ended.
+     *
+     * @param err what it printed to standard error
+     * @param unsent why not all of the input was sent
+     * @param instead what the host printed instead of starting the command; empty if it started
+     */
+    record Ended(int exit, String err, Optional<IOException> unsent, Optional<String> instead) {}
 
     private static final Duration LAST_WORDS = Duration.ofSeconds(10);
 
@@ -32,7 +38,7 @@ record Exec(String host, String shown, String line, InputStream input, OutputStr
     Ended in(Slot slot) throws LinkLost, RemoteException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Ended ended = in(slot, err);
-        return new Ended(ended.exit, err.toString(StandardCharsets.UTF_8) + ended.err, ended.unsent);
+        return new Ended(ended.exit, err.toString(StandardCharsets.UTF_8) + ended.err, ended.unsent, ended.instead);
     }
 
     /** The same, with its standard error copied to {@code err} while it runs; of that, only what a signal did is told again. */
@@ -40,8 +46,10 @@ record Exec(String host, String shown, String line, InputStream input, OutputStr
         long end = System.nanoTime() + limit.toNanos();
         Session.Command command = slot.exec(line);
         Pump writing = Pump.start(() -> feed(command));
-        Pump printing = Pump.start(command.getInputStream(), out);
-        Pump complaining = Pump.start(command.getErrorStream(), err);
+        Preamble stdout = new Preamble(command.getInputStream());
+        Preamble stderr = new Preamble(command.getErrorStream());
+        Pump printing = Pump.start(stdout, out);
+        Pump complaining = Pump.start(stderr, err);
         if (!printing.ended(left(end)) || !complaining.ended(left(end))) {
             throw RemoteException.stillOpen(
                     "a command on " + host + " did not end within " + limit.toSeconds() + " s: " + shown);
@@ -50,7 +58,9 @@ record Exec(String host, String shown, String line, InputStream input, OutputStr
         if (exit.isEmpty()) {
             throw lost(printing, writing);
         }
-        return new Ended(exit.get(), killed(command), writing.failure());
+        Optional<String> instead =
+                stdout.started() ? Optional.empty() : Optional.of((stdout.text() + "\n" + stderr.text()).strip());
+        return new Ended(exit.get(), killed(command), writing.failure(), instead);
     }
 
     private void feed(Session.Command command) throws IOException {

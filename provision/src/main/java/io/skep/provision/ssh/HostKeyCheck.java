@@ -1,6 +1,7 @@
 package io.skep.provision.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.provision.ssh.KnownHostsFile.Mark;
@@ -114,12 +115,12 @@ final class HostKeyCheck implements HostKeyVerifier {
             return "the host key of " + where + " is not known: " + source() + " has no line for it; the host offered "
                     + print
                     + ". Compare this with the host's own (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub there)"
-                    + " and when it is the same, " + remedy();
+                    + " and when it is the same, " + remedy(offered);
         }
         return "the host key of " + where + " has changed: expected " + expected() + " from " + places()
                 + ", but the host offered " + print
                 + ". Either the host was installed anew or someone is in between. Nothing was sent to it. When you know"
-                + " why it changed, " + remedy();
+                + " why it changed, " + remedy(offered);
     }
 
     private String expected() {
@@ -139,16 +140,23 @@ final class HostKeyCheck implements HostKeyVerifier {
         };
     }
 
-    private String remedy() {
+    private String remedy(String offered) {
         String name = endpoint.port() == 22 ? endpoint.address() : "[" + endpoint.address() + "]:" + endpoint.port();
         return switch (endpoint.trust()) {
             case HostTrust.KnownHosts(Path file)
+            when Files.exists(file) && !Files.isRegularFile(file) ->
+                "set host_fingerprint = \"" + offered + "\" in the driver block, or point known_hosts or"
+                        + " UserKnownHostsFile to a regular file: " + file + " cannot store keys";
+            case HostTrust.KnownHosts(Path file)
             when endpoint.via().isPresent() -> "write its line for " + name + " into " + file;
-            case HostTrust.KnownHosts(Path file) ->
-                "type: ssh-keygen -f " + file + " -R '" + name + "'; ssh-keyscan -p " + endpoint.port() + " "
-                        + endpoint.address() + " >> " + file;
+            case HostTrust.KnownHosts(Path file) -> {
+                String quoted = Command.quoted(List.of(file.toString()));
+                yield "run: " + (known.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
+                        + "ssh-keyscan -p " + endpoint.port() + " " + endpoint.address() + " >> " + quoted;
+            }
             case HostTrust.PublicKey _ ->
-                "have it made anew; type: skep destroy -target=host." + host + " and then skep apply";
+                "correct host_key in the topology. If the topology has none, skep generated the key with the host; run:"
+                        + " skep apply -replace=host." + host;
             case HostTrust.Fingerprint _ -> "write the new fingerprint in the topology";
         };
     }
@@ -168,12 +176,11 @@ final class HostKeyCheck implements HostKeyVerifier {
             throw new IllegalArgumentException("a host key is written as: ssh-ed25519 AAAA...");
         }
         byte[] blob = Base64.getDecoder().decode(words[1]);
-        return new Known(
-                Fingerprint.of(blob), Optional.of(words[0]), "the key given when the host was made", Mark.HOST);
+        return new Known(Fingerprint.of(blob), Optional.of(words[0]), "its host_key", Mark.HOST);
     }
 
     private static List<Known> fromFile(Path file, Endpoint endpoint) {
-        if (!Files.exists(file)) {
+        if (!Files.isRegularFile(file)) {
             return List.of();
         }
         try {

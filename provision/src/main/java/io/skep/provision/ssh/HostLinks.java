@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * The connections to one host: one for commands, kept and opened again when it is lost; and, only where streams have to be run as
@@ -24,12 +25,17 @@ final class HostLinks implements AutoCloseable {
 
     /** The connection for commands, opened with the given patience where there is none that lives. */
     Link forCommands(Duration patience) throws RemoteException, InterruptedException {
+        return forCommands(patience, _ -> {});
+    }
+
+    /** The same; {@code waiting} receives the reason while the host cannot be reached. */
+    Link forCommands(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
             Link link = forCommands.filter(Link::alive).orElse(null);
             if (link == null) {
                 forCommands.ifPresent(Link::close);
-                link = opener.open(patience);
+                link = opener.open(patience, waiting);
                 forCommands = Optional.of(link);
             }
             return link;
@@ -48,7 +54,7 @@ final class HostLinks implements AutoCloseable {
                     return link;
                 }
             }
-            Link link = opener.open(patience);
+            Link link = opener.open(patience, _ -> {});
             forStreams.add(link);
             link.slots().acquire();
             return link;

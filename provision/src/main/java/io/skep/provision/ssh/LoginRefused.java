@@ -6,7 +6,21 @@ import io.skep.plans.remote.RemoteException;
 final class LoginRefused extends RemoteException {
     private static final long serialVersionUID = 1L;
 
-    LoginRefused(String message, Throwable cause) {
+    private final int connections;
+
+    LoginRefused(String message, int connections) {
+        super(message, false);
+        this.connections = connections;
+    }
+
+    /** The refusal of a jump, as seen from a host behind it. That host has refused nothing. */
+    LoginRefused(String message, LoginRefused cause) {
         super(message, false, cause);
+        this.connections = 0;
+    }
+
+    /** How many connections the host refused in this attempt. */
+    int connections() {
+        return connections;
     }
 }

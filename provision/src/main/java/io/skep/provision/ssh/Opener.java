@@ -5,14 +5,13 @@ import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
-import net.schmizz.sshj.userauth.UserAuthException;
 
 /** Opens connections to one host: connects, checks the host's key, logs in; patient with a host that is still booting. */
 final class Opener {
@@ -23,6 +22,14 @@ final class Opener {
     private static final Duration KEYS_MAY_BE_LATE = Duration.ofSeconds(20);
     private static final Duration KEYS_SHOULD_BE_THERE = Duration.ofSeconds(3);
 
+    private static final Duration GREETING = Duration.ofSeconds(20);
+    private static final Duration BETWEEN_LOGINS = Duration.ofMillis(1500);
+    private static final Duration AFTER_REFUSALS = Duration.ofMinutes(1);
+    private static final Duration QUIET_WAIT = Duration.ofSeconds(5);
+
+    /** Stays below the five refused connections after which fail2ban bans an address by default. */
+    private static final int MOST_REFUSALS = 3;
+
     /** A fingerprint does not tell its key's type: each that the host may have is asked for. */
     private static final List<List<String>> EACH_TYPE = List.of(
             List.of(),
@@ -32,53 +39,88 @@ final class Opener {
     private final String host;
     private final Endpoint endpoint;
     private final Config config;
-    private final Login login;
+    private final Login.UserKeys userKeys;
     private final Jumps jumps;
-    private volatile Optional<LoginRefused> passwordRefused = Optional.empty();
 
-    Opener(Jumps jumps, Config config, Optional<Path> agentSocket) {
+    // Guarded by the lock of HostLinks.
+    private Optional<LoginRefused> lastRefusal = Optional.empty();
+    private long lastRefusalAt;
+    private int refusedConnections;
+    private boolean booting;
+    private Optional<Authentication> authentication = Optional.empty();
+
+    Opener(Jumps jumps, Config config, Login.UserKeys userKeys) {
         this.host = jumps.host();
         this.endpoint = jumps.endpoint();
         this.jumps = jumps;
         this.config = config;
-        this.login = new Login(host, endpoint, agentSocket);
+        this.userKeys = userKeys;
     }
 
     /**
-     * A new connection, logged in; tried again for {@code patience} while the host does not answer. A password that was refused is never tried
-     * again: each try counts towards locking the user out.
+     * Opens a connection and logs in, retrying for {@code patience} while the host does not answer. A refused password is never sent again,
+     * and refused keys are retried only a few times: each refusal counts towards a ban.
+     *
+     * @param waiting receives the reason once the host has not answered for a few seconds
      */
-    Link open(Duration patience) throws RemoteException, InterruptedException {
-        if (passwordRefused.isPresent()) {
-            throw passwordRefused.get();
-        }
-        long end = System.nanoTime() + patience.toNanos();
+    Link open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
+        long start = System.nanoTime();
+        long end = start + patience.toNanos();
         Optional<Long> endOfLogin = Optional.empty();
-        boolean silentAtFirst = false;
+        String reported = "";
         Duration pause = FIRST_PAUSE;
+        stopIfRefused();
         while (true) {
             try {
-                return attempt();
+                Link link = attempt();
+                lastRefusal = Optional.empty();
+                refusedConnections = 0;
+                booting = false;
+                return link;
             } catch (LoginRefused refused) {
-                if (endpoint.credentials().password().isPresent()) {
-                    passwordRefused = Optional.of(refused);
-                    throw refused;
-                }
-                Duration late = silentAtFirst ? KEYS_MAY_BE_LATE : KEYS_SHOULD_BE_THERE;
+                count(refused);
+                stopIfRefused();
+                Duration late = booting ? KEYS_MAY_BE_LATE : KEYS_SHOULD_BE_THERE;
                 long giveUp = endOfLogin.orElse(Math.min(end, System.nanoTime() + late.toNanos()));
                 endOfLogin = Optional.of(giveUp);
                 stopAfter(giveUp, refused);
+                pause = BETWEEN_LOGINS;
             } catch (RemoteException failed) {
                 if (!failed.retryable()) {
                     throw failed;
                 }
-                silentAtFirst = true;
+                booting = true;
                 stopAfter(end, failed);
+                String reason = String.valueOf(failed.getMessage());
+                if (System.nanoTime() - start >= QUIET_WAIT.toNanos() && !reason.equals(reported)) {
+                    reported = reason;
+                    waiting.accept("note: waiting up to " + patience.toSeconds() + " s for SSH: " + reason);
+                }
             }
             Thread.sleep(pause);
             pause = pause.multipliedBy(3).dividedBy(2).compareTo(LONGEST_PAUSE) < 0
                     ? pause.multipliedBy(3).dividedBy(2)
                     : LONGEST_PAUSE;
+        }
+    }
+
+    private void count(LoginRefused refused) {
+        lastRefusal = Optional.of(refused);
+        lastRefusalAt = System.nanoTime();
+        refusedConnections += refused.connections();
+    }
+
+    /** Repeats the last refusal instead of provoking another. A host that has just booted may still be installing its keys. */
+    private void stopIfRefused() throws LoginRefused {
+        if (lastRefusal.isEmpty()) {
+            return;
+        }
+        LoginRefused refused = lastRefusal.get();
+        boolean exhausted = !booting
+                && refusedConnections + refused.connections() > MOST_REFUSALS
+                && System.nanoTime() - lastRefusalAt < AFTER_REFUSALS.toNanos();
+        if (exhausted || endpoint.credentials().password().isPresent()) {
+            throw refused;
         }
     }
 
@@ -89,25 +131,25 @@ final class Opener {
     }
 
     private Link attempt() throws RemoteException, InterruptedException {
-        int rounds = login.rounds();
-        for (int round = 0; round < rounds - 1; round++) {
+        authentication = Optional.empty();
+        while (true) {
             try {
-                return ofEachType(round);
+                return ofEachType();
             } catch (LoginRefused refused) {
-                // The next round offers the keys that did not fit into this one.
-                System.getLogger(Opener.class.getName()).log(System.Logger.Level.DEBUG, refused.getMessage());
+                if (refused.connections() == 0 || !authentication.orElseThrow().continues()) {
+                    throw refused;
+                }
             }
         }
-        return ofEachType(rounds - 1);
     }
 
-    private Link ofEachType(int round) throws RemoteException, InterruptedException {
+    private Link ofEachType() throws RemoteException, InterruptedException {
         List<List<String>> types = endpoint.trust() instanceof HostTrust.Fingerprint ? EACH_TYPE : List.of(List.of());
         Optional<RemoteException> first = Optional.empty();
         for (List<String> only : types) {
             HostKeyCheck check = new HostKeyCheck(host, endpoint, only);
             try {
-                return connect(check, round);
+                return connect(check);
             } catch (LoginRefused refused) {
                 // The host has proved itself: other types of its key would change nothing.
                 throw refused;
@@ -121,29 +163,31 @@ final class Opener {
         throw first.orElseThrow();
     }
 
-    private Link connect(HostKeyCheck check, int round) throws RemoteException, InterruptedException {
+    private Link connect(HostKeyCheck check) throws RemoteException, InterruptedException {
         Optional<Jump.Machine> jump = jumps.before();
         Optional<DirectConnection> channel =
                 jump.isPresent() ? Optional.of(jumps.channel(jump.get())) : Optional.empty();
         SSHClient client = new SSHClient(config);
         client.setSocketFactory(new NoDelaySockets());
         client.setConnectTimeout((int) CONNECT.toMillis());
+        // Limits the wait for the server's greeting: another kind of server may never send one.
+        client.setTimeout((int) GREETING.toMillis());
         client.addHostKeyVerifier(check);
         try {
             if (channel.isPresent()) {
                 client.connectVia(channel.get());
             } else {
                 client.connect(endpoint.address(), endpoint.port());
+                client.getSocket().setSoTimeout(0);
             }
-            client.auth(endpoint.user(), login.methods(client, round));
+            if (authentication.isEmpty()) {
+                Login login = Login.of(host, endpoint, userKeys, client);
+                authentication = Optional.of(new Authentication(endpoint.user(), login));
+            }
+            if (!authentication.get().on(client)) {
+                throw authentication.get().refusal(place());
+            }
             return new Link(client, channel);
-        } catch (UserAuthException refused) {
-            Link.drop(client, channel);
-            throw new LoginRefused(
-                    "cannot log in to " + place() + ": " + endpoint.user() + " may not come in with " + login.offered()
-                            + "; put its public key into ~" + endpoint.user() + "/.ssh/authorized_keys there, or name"
-                            + " the right user and key in the driver block",
-                    refused);
         } catch (IOException failed) {
             Link.drop(client, channel);
             throw check.refusal()

@@ -18,19 +18,29 @@ import java.util.Optional;
  * How a shell line is run as root on a host, whatever the login shell of the user is: in a POSIX shell, with plain English messages and the
  * usual search path; for other users than root through {@code sudo}, which is told its password, where there is one, before the command's
  * own input.
+ *
+ * <p>sshd hands the line to the login shell, which may be fish or tcsh. Shells agree on single-quoted words only while these hold no quote,
+ * backslash pair, exclamation mark or line break, so the script travels escaped and {@code printf} restores it.
  */
 final class RootShell {
 
     private static final List<String> PLAIN =
             List.of("env", "LC_ALL=C", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "sh", "-c");
-    private static final List<String> SILENT_SUDO = List.of("sudo", "-n", "--");
-    private static final List<String> ASKING_SUDO = List.of("sudo", "-S", "-p", "", "--");
+    private static final List<String> SILENT_SUDO = List.of("env", "LC_ALL=C", "sudo", "-n", "--");
+    private static final List<String> ASKING_SUDO = List.of("env", "LC_ALL=C", "sudo", "-S", "-p", "", "--");
     private static final int SIGNALS = 128;
+    private static final int LAST_SIGNAL = 192;
+
+    /** csh limits the length of a word. */
+    private static final int LONGEST_WORD = 900;
+
     private static final String MARK = "skep begins here";
+    private static final String ANNOUNCE = "echo " + Preamble.MARKER + "; echo " + Preamble.MARKER + " >&2";
+    private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
 
     /** Whether sudo takes the password is its own affair: what it left of the lines before the mark is no input of the command. */
     private static final String AFTER_MARK =
-            "while IFS= read -r line; do [ \"$line\" = '" + MARK + "' ] && exec sh -c \"$1\"; done; exit 71";
+            "while IFS= read -r line; do [ \"$line\" = \"" + MARK + "\" ] && { " + START + "; }; done; exit 71";
 
     private final String host;
     private final String user;
@@ -54,19 +64,38 @@ final class RootShell {
 
     /** The line to send. */
     String line(String script) {
-        List<String> words = new ArrayList<>();
-        if (asks()) {
-            words.addAll(ASKING_SUDO);
-            words.addAll(PLAIN);
-            words.addAll(List.of(AFTER_MARK, "sh"));
-        } else {
-            if (!user.equals("root")) {
-                words.addAll(SILENT_SUDO);
-            }
-            words.addAll(PLAIN);
+        // With exec, no exit handler of the login shell prints after the command.
+        List<String> words = new ArrayList<>(List.of("exec"));
+        if (!user.equals("root")) {
+            words.addAll(asks() ? ASKING_SUDO : SILENT_SUDO);
         }
-        words.add(script);
+        words.addAll(PLAIN);
+        words.addAll(List.of(asks() ? AFTER_MARK : START, "sh"));
+        words.addAll(escaped(script));
         return Command.quoted(words);
+    }
+
+    /** Arguments for {@code printf %b} that print the script. */
+    private static List<String> escaped(String script) {
+        List<String> words = new ArrayList<>();
+        StringBuilder word = new StringBuilder();
+        for (byte next : script.getBytes(StandardCharsets.UTF_8)) {
+            if (word.length() >= LONGEST_WORD) {
+                words.add(word.toString());
+                word.setLength(0);
+            }
+            // zsh expands an unquoted word that starts with an equals sign.
+            boolean special = next == '\'' || next == '\\' || next == '!' || (next == '=' && word.isEmpty());
+            if (next == '\n') {
+                word.append("\\n");
+            } else if (special || next < ' ' || next > '~') {
+                word.append("\\0%03o".formatted(Byte.toUnsignedInt(next)));
+            } else {
+                word.append((char) next);
+            }
+        }
+        words.add(word.toString());
+        return words;
     }
 
     /** What is written to the line's standard input before the command's own. */
@@ -81,7 +110,8 @@ final class RootShell {
 
     /** A line that does nothing as root. Its input is the password and no more, so that a wrong one is tried only once. */
     String trial() {
-        return Command.quoted(List.of("env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "true"));
+        return Command.quoted(
+                List.of("exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", ANNOUNCE));
     }
 
     byte[] trialInput() throws RemoteException {
@@ -98,50 +128,60 @@ final class RootShell {
     }
 
     /** Fails unless the {@link #trial} went well: its command cannot fail, so it is sudo that refused, in whatever words. */
-    void checkTrial(int exit, String err) throws RemoteException {
-        checkSudo(exit, err);
-        if (exit > SIGNALS) {
-            throw new RemoteException("sudo on " + host + " was ended by a signal", true);
-        }
-        if (exit != 0) {
-            String why = err.isBlank() ? "it ended with " + exit : err.strip();
-            throw new RemoteException(
-                    "sudo on " + host + " does not make " + user + " root with the sudo_password given: " + why, false);
-        }
+    void checkTrial(Exec.Ended ended) throws RemoteException {
+        check(ended, "sudo on " + host + " does not make " + user + " root with the sudo_password given");
     }
 
-    /** Fails where what was printed shows that sudo, not the command, refused. */
-    void checkSudo(int exit, String err) throws RemoteException {
-        if (user.equals("root") || exit == 0) {
+    /** Fails if the command did not start: sudo, the login shell or a forced command refused it. */
+    void checkStarted(Exec.Ended ended) throws RemoteException {
+        check(
+                ended,
+                user + " can log in to " + host + " but cannot run commands there (try: ssh " + user + "@ADDRESS "
+                        + (user.equals("root") ? "" : "sudo ") + "true). The host answered");
+    }
+
+    private void check(Exec.Ended ended, String failure) throws RemoteException {
+        if (ended.instead().isEmpty()) {
             return;
         }
-        String last = err.strip();
-        boolean missing = last.contains("not found") || last.contains("No such file");
-        if (exit == 127 && last.contains("sudo") && missing) {
-            throw new RemoteException(
-                    user + " on " + host + " is not root and there is no sudo; install sudo there, or"
-                            + " log in as root",
-                    false);
+        String printed = ended.instead().get();
+        int exit = ended.exit();
+        Optional<String> bySudo = user.equals("root") ? Optional.empty() : sudoRefusal(exit, printed);
+        if (bySudo.isPresent()) {
+            throw new RemoteException(bySudo.get(), false);
         }
-        if (last.contains("sudo: sorry, you must have a tty")) {
-            throw new RemoteException(
-                    user + " on " + host + " may use sudo on a terminal only; on the host type:" + " echo 'Defaults:"
-                            + user + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user,
-                    false);
+        // Forced commands of cloud images print their advice and exit with 142, so the status alone does not show a
+        // signal.
+        if (!ended.err().isEmpty() || (printed.isEmpty() && exit > SIGNALS && exit <= LAST_SIGNAL)) {
+            throw new RemoteException("a signal ended the session on " + host + " before the command started", true);
         }
-        if (asks() && (last.contains("incorrect password attempt") || last.contains("no password was provided"))) {
-            throw new RemoteException("sudo on " + host + " does not take the sudo_password given for " + user, false);
+        throw new RemoteException(failure + ": " + (printed.isEmpty() ? "exit status " + exit : printed), false);
+    }
+
+    private Optional<String> sudoRefusal(int exit, String printed) {
+        String who = user + " on " + host;
+        String allow = "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
+        if (exit == 127 && printed.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
+            return Optional.of(who + " is not root and there is no sudo; install sudo there, or log in as root");
         }
-        boolean refused = last.contains("sudo: a password is required")
-                || last.contains("sudo: a terminal is required")
-                || last.contains("is not in the sudoers file")
-                || last.contains("is not allowed to execute");
-        if (refused) {
-            throw new RemoteException(
-                    user + " on " + host + " may not become root without a password; on the host type:" + " echo '"
-                            + user + " ALL=(ALL) NOPASSWD:ALL' | sudo tee /etc/sudoers.d/skep, or write sudo_password ="
-                            + " var.NAME in its driver block",
-                    false);
+        if (printed.contains("sudo: sorry, you must have a tty")) {
+            return Optional.of(who + " may use sudo on a terminal only; on the host, run: echo 'Defaults:" + user
+                    + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
         }
+        if (printed.contains("is not in the sudoers file") || printed.contains("may not run sudo")) {
+            return Optional.of(who + " may not become root: the user is not in the sudoers file; " + allow);
+        }
+        if (printed.contains("is not allowed to execute")) {
+            return Optional.of(who + " may not become root: the sudoers file allows only certain commands; " + allow);
+        }
+        if (asks()
+                && (printed.contains("incorrect password attempt") || printed.contains("no password was provided"))) {
+            return Optional.of("sudo on " + host + " does not take the sudo_password given for " + user);
+        }
+        if (printed.contains("sudo: a password is required") || printed.contains("sudo: a terminal is required")) {
+            return Optional.of(who + " may not become root without a password, or is not in the sudoers file; set"
+                    + " sudo_password = var.NAME in its driver block or, " + allow);
+        }
+        return Optional.empty();
     }
 }

@@ -46,8 +46,8 @@ final class SshConnection implements Connection {
     }
 
     /** Opens the connection now, waiting for a host that is still booting. */
-    void open(Duration patience) throws RemoteException, InterruptedException {
-        links.forCommands(patience);
+    void open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
+        links.forCommands(patience, waiting);
         if (shell.asks()) {
             trySudo();
         }
@@ -63,10 +63,8 @@ final class SshConnection implements Connection {
             if (!sudoTried) {
                 InputStream password = new ByteArrayInputStream(shell.trialInput());
                 try (Slot slot = sessions.forCommand()) {
-                    Exec.Ended ended = new Exec(
-                                    host, "sudo", shell.trial(), password, OutputStream.nullOutputStream(), USUAL)
-                            .in(slot);
-                    refuse(ended);
+                    refuse(new Exec(host, "sudo", shell.trial(), password, OutputStream.nullOutputStream(), USUAL)
+                            .in(slot));
                     sudoTried = true;
                 }
             }
@@ -79,7 +77,7 @@ final class SshConnection implements Connection {
 
     private void refuse(Exec.Ended ended) throws RemoteException {
         try {
-            shell.checkTrial(ended.exit(), ended.err());
+            shell.checkTrial(ended);
         } catch (RemoteException refused) {
             if (!refused.retryable()) {
                 sudoRefused = Optional.of(refused);
@@ -117,13 +115,13 @@ final class SshConnection implements Connection {
         InputStream input = shell.fed(new ByteArrayInputStream(command.input().orElse(new byte[0])));
         try (Slot slot = sessions.forCommand();
                 Lines printed = new Lines(out);
-                LineSplitter complained = new LineSplitter(err)) {
+                Lines complained = new Lines(err)) {
             Exec.Ended ended =
                     new Exec(host, command.line(), line, input, printed, command.timeout()).in(slot, complained);
+            shell.checkStarted(ended);
             if (!ended.err().isEmpty()) {
                 err.accept(ended.err());
             }
-            shell.checkSudo(ended.exit(), complained.text());
             return ended.exit();
         } catch (LinkLost lost) {
             throw lost(command.line(), lost);
@@ -210,7 +208,7 @@ final class SshConnection implements Connection {
             try (Slot slot = sessions.forCommand();
                     InputStream in = input.open()) {
                 Exec.Ended ended = new Exec(host, shown, line, shell.fed(in), out, limit).in(slot);
-                shell.checkSudo(ended.exit(), ended.err());
+                shell.checkStarted(ended);
                 return ended;
             } catch (LinkLost lost) {
                 if (attempt >= tries) {

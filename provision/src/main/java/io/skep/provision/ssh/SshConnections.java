@@ -1,5 +1,6 @@
 package io.skep.provision.ssh;
 
+import io.skep.plans.local.HomeDirectory;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
 
 /**
@@ -22,19 +24,26 @@ public final class SshConnections implements AutoCloseable {
 
     private record Kept(SshConnection connection, HostLinks links) {}
 
-    private final Optional<Path> agentSocket;
+    private final Login.UserKeys userKeys;
     private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
 
     /** Connections of this process; keys come from files or from the agent that listens at {@code agentSocket}. */
     public SshConnections(Optional<Path> agentSocket) {
-        this.agentSocket = agentSocket;
+        this(agentSocket, Optional.empty());
     }
 
-    /** Connections that use the agent of the environment, {@code SSH_AUTH_SOCK}, where there is one. */
+    /** The same, also with ssh's default identity files in {@code home}. */
+    SshConnections(Optional<Path> agentSocket, Optional<Path> home) {
+        this.userKeys = new Login.UserKeys(agentSocket, home);
+    }
+
+    /** Connections that use the agent of the environment, {@code SSH_AUTH_SOCK}, where there is one, and ssh's default identity files. */
     public static SshConnections ofEnvironment() {
-        return new SshConnections(Optional.ofNullable(System.getenv("SSH_AUTH_SOCK"))
-                .filter(text -> !text.isBlank())
-                .map(Path::of));
+        return new SshConnections(
+                Optional.ofNullable(System.getenv("SSH_AUTH_SOCK"))
+                        .filter(text -> !text.isBlank())
+                        .map(Path::of),
+                Optional.of(HomeDirectory.of(System.getenv())));
     }
 
     /**
@@ -48,9 +57,15 @@ public final class SshConnections implements AutoCloseable {
      */
     public Connection connect(String host, Endpoint endpoint, Duration patience)
             throws RemoteException, InterruptedException {
+        return connect(host, endpoint, patience, _ -> {});
+    }
+
+    /** The same; {@code waiting} receives the reason while the host cannot be reached. */
+    public Connection connect(String host, Endpoint endpoint, Duration patience, Consumer<String> waiting)
+            throws RemoteException, InterruptedException {
         Kept found = kept.computeIfAbsent(new Key(host, endpoint), this::prepared);
         try {
-            found.connection.open(patience);
+            found.connection.open(patience, waiting);
         } catch (RemoteException failed) {
             throw patience.isZero() ? failed : waitedFor(failed);
         }
@@ -65,7 +80,7 @@ public final class SshConnections implements AutoCloseable {
                 .forCommands(patience);
         link.slots().acquire();
         try {
-            return new HostFiles(host, link, link.client().newSFTPClient());
+            return new HostFiles(host, link, SftpSession.open(link.client()));
         } catch (IOException refused) {
             link.slots().release();
             throw new RemoteException(
@@ -90,7 +105,7 @@ public final class SshConnections implements AutoCloseable {
 
     private Kept prepared(Key key) {
         Jumps jumps = new Jumps(key.host, key.endpoint, this::linksOf);
-        Opener opener = new Opener(jumps, algorithms(key.endpoint), agentSocket);
+        Opener opener = new Opener(jumps, algorithms(key.endpoint), userKeys);
         HostLinks links = new HostLinks(opener);
         return new Kept(new SshConnection(new RootShell(key.host, key.endpoint), links), links);
     }

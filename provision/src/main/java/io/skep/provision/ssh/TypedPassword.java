@@ -21,11 +21,14 @@ final class TypedPassword implements ChallengeResponseProvider {
         this.password = password;
     }
 
-    /** The ways to tell it, in the order in which they are tried. */
-    static List<AuthMethod> logins(String password) {
-        return List.of(
-                new AuthPassword(PasswordUtils.createOneOff(password.toCharArray())),
-                new AuthKeyboardInteractive(new TypedPassword(password)));
+    /** The method {@code password}. */
+    static AuthMethod direct(String password) {
+        return new AuthPassword(PasswordUtils.createOneOff(password.toCharArray()));
+    }
+
+    /** The method {@code keyboard-interactive}. */
+    static AuthMethod interactive(String password) {
+        return new AuthKeyboardInteractive(new TypedPassword(password));
     }
 
     @Override

@@ -33,6 +33,13 @@ final class Unreachable {
             case SSHException certificate
             when text(certificate).contains("certificate check failed") ->
                 "its host certificate is not right: " + text(certificate);
+            case SSHException silent
+            when silent.getCause() instanceof SocketTimeoutException ->
+                "no answer from an SSH server, although the port is open; is this the SSH port?";
+            case SSHException other
+            when text(other).contains("identification") ->
+                "the connection was closed before login (" + text(other)
+                        + "); the host may still be booting, or this is not its SSH port";
             case SSHException closed ->
                 "the connection was closed before login (" + text(closed) + "); the host may still be booting";
             default -> text(failed);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -19,6 +20,7 @@ import org.apache.sshd.common.keyprovider.FileHostKeyCertificateProvider;
 import org.apache.sshd.common.keyprovider.FileKeyPairProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
+import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.keyboard.DefaultKeyboardInteractiveAuthenticator;
 import org.apache.sshd.server.auth.keyboard.UserAuthKeyboardInteractiveFactory;
@@ -45,6 +47,7 @@ final class InnerServer implements AutoCloseable {
     private final SshServer server = SshServer.setUpDefaultServer();
     private final Path hostKey;
     private final Path loginKey;
+    private final AtomicInteger connections = new AtomicInteger();
     private final AtomicInteger logins = new AtomicInteger();
 
     private InnerServer(Path folder, String name) throws IOException {
@@ -59,6 +62,11 @@ final class InnerServer implements AutoCloseable {
         server.setSubsystemFactories(List.of(new SftpSubsystemFactory()));
         server.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
         server.addSessionListener(new SessionListener() {
+            @Override
+            public void sessionCreated(Session session) {
+                connections.incrementAndGet();
+            }
+
             @Override
             public void sessionEvent(Session session, Event event) {
                 if (event == Event.Authenticated) {
@@ -95,6 +103,24 @@ final class InnerServer implements AutoCloseable {
         String path = bin + ":" + System.getenv("PATH");
         server.setCommandFactory((_, line) -> new InnerCommand("env", "PATH=" + path, "sh", "-c", line));
         return this;
+    }
+
+    /** Hands command lines to this login shell, as the last of these words. */
+    InnerServer withLoginShell(String... words) {
+        server.setCommandFactory((_, line) -> new InnerCommand(
+                Stream.concat(Stream.of(words), Stream.of(line)).toArray(String[]::new)));
+        return this;
+    }
+
+    /** Disconnects after this many authentication requests. */
+    InnerServer allowingTries(int tries) {
+        CoreModuleProperties.MAX_AUTH_REQUESTS.set(server, tries);
+        return this;
+    }
+
+    /** How many connections it has accepted. */
+    int connections() {
+        return connections.get();
     }
 
     /** From now on it takes certificates that this key signed, and nothing else. */

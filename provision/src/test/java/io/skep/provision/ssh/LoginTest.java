@@ -185,7 +185,8 @@ class LoginTest {
                 .hasMessageContaining("login (" + host.address() + ":22)")
                 .hasMessageContaining("expected " + expected)
                 .hasMessageContaining("offered " + offered)
-                .hasMessageContaining("type");
+                .hasMessageContaining("correct host_key in the topology")
+                .hasMessageNotContaining("destroy");
         assertThat(recorded.retryable()).isFalse();
         assertThat(printed).hasMessageContaining(expected).hasMessageContaining(offered);
     }

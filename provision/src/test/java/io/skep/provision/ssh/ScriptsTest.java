@@ -20,13 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptsTest {
 
+    private static final String ANNOUNCE = "echo skep-output-follows; echo skep-output-follows >&2";
+    private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
+
     @Test
     void root_needs_no_sudo_and_others_use_it_without_asking() {
-        String tail =
-                "env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c 'echo '\\''a b'\\'''";
+        String tail = "env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c '" + START
+                + "' sh 'echo \\0047a b\\0047'";
 
-        assertThat(shell("root").line("echo 'a b'")).isEqualTo(tail);
-        assertThat(shell("admin").line("echo 'a b'")).isEqualTo("sudo -n -- " + tail);
+        assertThat(shell("root").line("echo 'a b'")).isEqualTo("exec " + tail);
+        assertThat(shell("admin").line("echo 'a b'")).isEqualTo("exec env LC_ALL=C sudo -n -- " + tail);
     }
 
     @ParameterizedTest
@@ -39,10 +42,13 @@ class ScriptsTest {
     void what_sudo_says_is_told_from_what_a_command_says(String err) throws Exception {
         RootShell shell = shell("guest");
 
-        assertThatThrownBy(() -> shell.checkSudo(1, err)).hasMessageContaining("guest on alpha may not become root");
-        shell.checkSudo(0, err);
-        shell.checkSudo(1, "no such file");
-        shell("root").checkSudo(1, err);
+        assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
+                .hasMessageContaining("guest on alpha may not become root");
+        shell.checkStarted(new Exec.Ended(1, err, Optional.empty(), Optional.empty()));
+    }
+
+    private static Exec.Ended notStarted(String printed) {
+        return new Exec.Ended(1, "", Optional.empty(), Optional.of(printed));
     }
 
     @Test
@@ -60,14 +66,14 @@ class ScriptsTest {
                                 Optional.of(secret))));
 
         assertThat(shell.line("cat"))
-                .isEqualTo("sudo -S -p '' -- env LC_ALL=C"
+                .isEqualTo("exec env LC_ALL=C sudo -S -p '' -- env LC_ALL=C"
                         + " PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c 'while IFS= read -r line;"
-                        + " do [ \"$line\" = '\\''skep begins here'\\'' ] && exec sh -c \"$1\"; done; exit 71' sh cat");
+                        + " do [ \"$line\" = \"skep begins here\" ] && { " + START + "; }; done; exit 71' sh cat");
         assertThat(new String(
                         shell.fed(new ByteArrayInputStream(new byte[] {'x'})).readAllBytes(), UTF_8))
                 .isEqualTo("hush\nskep begins here\nx");
-        assertThat(shell.trial()).isEqualTo("env LC_ALL=C sudo -k -S -p '' -- true");
-        assertThatThrownBy(() -> shell.checkSudo(1, "sudo: 1 incorrect password attempt"))
+        assertThat(shell.trial()).isEqualTo("exec env LC_ALL=C sudo -k -S -p '' -- sh -c '" + ANNOUNCE + "'");
+        assertThatThrownBy(() -> shell.checkTrial(notStarted("sudo: 1 incorrect password attempt")))
                 .hasMessage("sudo on alpha does not take the sudo_password given for admin");
     }
 

@@ -1,14 +1,15 @@
 package io.skep.drivers.generic.config;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -23,76 +24,127 @@ final class ConfigReading {
     private static final Set<String> REFUSED =
             Set.of("hostkeyalias", "canonicalizehostname", "bindaddress", "bindinterface");
 
-    private final String host;
+    /** The keywords that affect where and how skep logs in. */
+    private static final Set<String> USED = Set.of(
+            "hostname",
+            "user",
+            "port",
+            "identityfile",
+            "certificatefile",
+            "identityagent",
+            "identitiesonly",
+            "proxy",
+            "userknownhostsfile");
+
+    private final Hop typed;
     private final Person person;
     private final Map<String, List<ConfigLine>> found = new TreeMap<>();
+    private boolean finalPassRequested;
+    private boolean finalPass;
 
-    private ConfigReading(String host, Person person) {
-        this.host = host;
+    private ConfigReading(Hop typed, Person person) {
+        this.typed = typed;
         this.person = person;
+        typed.user().ifPresent(user -> note(new ConfigLine(typed.host(), "user", List.of(user))));
+        typed.port().ifPresent(port -> note(new ConfigLine(typed.host(), "port", List.of(port.toString()))));
     }
 
-    /** The lines that apply to a host, by their keywords. */
-    static Map<String, List<ConfigLine>> of(Path file, String host, Person person) {
-        ConfigReading reading = new ConfigReading(host, person);
-        reading.read(file, 0);
-        return reading.found;
+    /** The lines that apply to a host, by their keywords. A user or port of {@code typed} takes precedence, as on ssh's command line. */
+    static Map<String, List<ConfigLine>> of(Path file, Hop typed, Person person) {
+        return of(file.toString(), content(file), typed, person);
     }
 
     /** The same for a text that is in no file. */
-    static Map<String, List<ConfigLine>> of(String name, String text, String host, Person person) {
-        ConfigReading reading = new ConfigReading(host, person);
-        reading.read(name, text, 0);
+    static Map<String, List<ConfigLine>> of(String name, String text, Hop typed, Person person) {
+        ConfigReading reading = new ConfigReading(typed, person);
+        reading.read(name, text, 0, Optional.empty());
+        if (reading.finalPassRequested) {
+            // The second pass cannot change the host name any more.
+            reading.note(new ConfigLine(name, "hostname", List.of("%h")));
+            reading.finalPass = true;
+            reading.read(name, text, 0, Optional.empty());
+        }
         return reading.found;
     }
 
-    private void read(Path file, int depth) {
-        if (depth > DEEPEST) {
-            throw new UserError(file + " is included in more than " + DEEPEST + " files, perhaps by itself");
-        }
-        read(file.toString(), content(file), depth);
-    }
-
-    private void read(String name, String text, int depth) {
+    /** @param undecided the enclosing {@code Match} line, if it is unknown whether that applies */
+    private void read(String name, String text, int depth, Optional<ConfigLine> undecided) {
         boolean applies = true;
+        Optional<ConfigLine> doubt = undecided;
         for (ConfigLine line : ConfigLine.of(name, text)) {
-            switch (line.keyword()) {
-                case "host" -> applies = new HostPatterns(line.words()).match(host);
-                case "match" ->
-                    throw new UserError(line.place() + ": Match is not understood here; name the hosts it is for in a"
-                            + " Host line, or write what it says in the driver block");
-                case "include" -> {
-                    if (applies) {
-                        line.words().forEach(word -> include(word, line.place(), depth));
-                    }
+            if (line.keyword().equals("host")) {
+                applies = new HostPatterns(line.words()).match(finalPass ? soFar().hostName() : typed.host());
+                doubt = undecided;
+            } else if (line.keyword().equals("match")) {
+                MatchLine.Result result = match(MatchLine.of(line));
+                applies = result != MatchLine.Result.NO;
+                doubt = result == MatchLine.Result.UNKNOWN ? Optional.of(line) : undecided;
+            } else if (applies && line.keyword().equals("include")) {
+                for (String word : line.words()) {
+                    include(word, line.place(), depth + 1, doubt);
                 }
-                default -> {
-                    if (applies) {
-                        note(line);
-                    }
-                }
+            } else if (applies && doubt.isPresent()) {
+                refuseIfItMatters(line, doubt.get());
+            } else if (applies) {
+                note(line);
             }
         }
     }
 
-    private void include(String word, String place, int depth) {
+    private HostSettings soFar() {
+        return new HostSettings(typed.host(), person, found);
+    }
+
+    private MatchLine.Result match(MatchLine line) {
+        finalPassRequested |= line.requestsFinalPass();
+        HostSettings known = soFar();
+        Map<String, String> subjects = Map.of(
+                "host", known.hostName(),
+                "originalhost", typed.host(),
+                "user", known.user(),
+                "localuser", person.name(),
+                "tagged", found.containsKey("tag") ? found.get("tag").getFirst().word() : "");
+        return line.evaluate(subjects, finalPass);
+    }
+
+    /** Reading a topology must not run commands, so {@code Match exec} is acceptable only where its result changes nothing. */
+    private void refuseIfItMatters(ConfigLine line, ConfigLine match) {
+        String slot = slot(line);
+        if (USED.contains(slot) && (ADDING.contains(slot) || !found.containsKey(slot))) {
+            throw new UserError(match.place() + ": skep does not evaluate Match " + String.join(" ", match.words())
+                    + ", which decides whether " + line.keyword() + " (" + line.place() + ") applies to "
+                    + typed.host() + "; exclude the host, as in Match !originalhost " + typed.host()
+                    + " ..., and put what it needs into a Host block");
+        }
+    }
+
+    private void include(String word, String place, int depth, Optional<ConfigLine> undecided) {
         String path = person.withoutTilde(word, place);
         Path whole = path.startsWith("/")
                 ? Path.of(path)
                 : person.home().resolve(".ssh").resolve(path);
-        IncludedFiles.of(whole.normalize()).forEach(file -> read(file, depth + 1));
+        for (Path file : IncludedFiles.of(whole.normalize())) {
+            if (depth > DEEPEST) {
+                throw new UserError(file + " is included in more than " + DEEPEST + " files, perhaps by itself");
+            }
+            read(file.toString(), content(file), depth, undecided);
+        }
+    }
+
+    /** Of ProxyJump and ProxyCommand, the first one excludes the other. */
+    private static String slot(ConfigLine line) {
+        return List.of("proxyjump", "proxycommand").contains(line.keyword()) ? "proxy" : line.keyword();
     }
 
     private void note(ConfigLine line) {
         String keyword = line.keyword();
-        if (REFUSED.contains(keyword) && !List.of("no", "none").contains(line.word())) {
+        if (REFUSED.contains(keyword)
+                && !found.containsKey(keyword)
+                && !List.of("no", "none").contains(line.word())) {
             throw new UserError(line.place() + ": " + keyword + " is not understood here; write what it is for in the"
                     + " driver block, and leave out ssh_config");
         }
-        boolean jump = keyword.equals("proxyjump") || keyword.equals("proxycommand");
-        // The one of the two that comes first leaves no place for the other.
-        String slot = jump ? "proxy" : keyword;
-        List<ConfigLine> known = found.computeIfAbsent(slot, _ -> new ArrayList<>());
+        List<ConfigLine> known = found.computeIfAbsent(slot(line), _ -> new ArrayList<>());
         if (known.isEmpty() || ADDING.contains(keyword)) {
             known.add(line);
         }
@@ -100,11 +152,11 @@ final class ConfigReading {
 
     private static String content(Path file) {
         try {
-            return Files.readString(file);
+            return UserFiles.text(file);
         } catch (NoSuchFileException none) {
             throw new UserError("There is no file " + file, none);
-        } catch (MalformedInputException binary) {
-            throw new UserError(file + " is no text in UTF-8", binary);
+        } catch (CharacterCodingException binary) {
+            throw new UserError(file + " is not UTF-8 or UTF-16 text", binary);
         } catch (IOException failed) {
             throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
         }

@@ -21,7 +21,7 @@ public final class HostSettings {
     private final Person person;
     private final Map<String, List<ConfigLine>> lines;
 
-    private HostSettings(String host, Person person, Map<String, List<ConfigLine>> lines) {
+    HostSettings(String host, Person person, Map<String, List<ConfigLine>> lines) {
         this.host = host;
         this.person = person;
         this.lines = lines;
@@ -29,12 +29,18 @@ public final class HostSettings {
 
     /** Reads a file, and the files it includes, for the host as it is typed. */
     public static HostSettings of(Path file, String host, Person person) {
-        return new HostSettings(host, person, ConfigReading.of(file, host, person));
+        return of(file, new Hop(host, Optional.empty(), Optional.empty()), person);
+    }
+
+    /** The same, with a user or port that takes precedence over the file. */
+    public static HostSettings of(Path file, Hop typed, Person person) {
+        return new HostSettings(typed.host(), person, ConfigReading.of(file, typed, person));
     }
 
     /** The same for a text that is in no file. */
     public static HostSettings of(String name, String text, String host, Person person) {
-        return new HostSettings(host, person, ConfigReading.of(name, text, host, person));
+        return new HostSettings(
+                host, person, ConfigReading.of(name, text, new Hop(host, Optional.empty(), Optional.empty()), person));
     }
 
     /** The names in the {@code Host} lines of a text that are no patterns, in their order. */
@@ -96,14 +102,23 @@ public final class HostSettings {
                 });
     }
 
+    /** Whether the agent's other keys are withheld: {@code IdentitiesOnly yes} or {@code IdentityAgent none}. */
+    public boolean identitiesOnly() {
+        return first("identitiesonly")
+                        .filter(line -> line.word().matches("(?i)yes|true"))
+                        .isPresent()
+                || first("identityagent")
+                        .filter(line -> line.word().equals("none"))
+                        .isPresent();
+    }
+
     /** The jumps in their order, {@code [user@]host[:port]} each; none where it is reached from here. */
     public List<Hop> jumps() {
         Optional<ConfigLine> line = first("proxy").filter(each -> !each.words().equals(List.of("none")));
         if (line.isEmpty()) {
             return List.of();
         } else if (line.get().keyword().equals("proxycommand")) {
-            throw new UserError(line.get().place() + ": ProxyCommand is not understood here; with ProxyJump, or jump"
-                    + " blocks in the driver block, the same is said");
+            return List.of(ProxyCommand.jump(line.get(), tokens()));
         }
         List<Hop> jumps = new ArrayList<>();
         for (String each : line.get().word().split(",", -1)) {

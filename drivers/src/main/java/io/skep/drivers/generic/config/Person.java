@@ -1,6 +1,7 @@
 package io.skep.drivers.generic.config;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.HomeDirectory;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -15,7 +16,7 @@ public record Person(Path home, String name, Map<String, String> environment) {
 
     /** The one this process runs as. */
     public static Person ours(Map<String, String> environment) {
-        return new Person(Path.of(System.getProperty("user.home")), System.getProperty("user.name"), environment);
+        return new Person(HomeDirectory.of(environment), System.getProperty("user.name"), environment);
     }
 
     /** The text with a leading {@code ~/} replaced; the home of somebody else is a {@link UserError}. */

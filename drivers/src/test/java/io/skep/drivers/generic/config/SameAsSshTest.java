@@ -84,6 +84,16 @@ class SameAsSshTest {
                 // Other keywords do no harm.
                 "ServerAliveInterval 30\nForwardAgent yes\nCompression yes\nHost alpha\nUser ann\nLogLevel quiet\n",
                 "Host alpha\nLocalForward 8080 localhost:80\nUser ann\n",
+                // Match.
+                "Match host git.example.test\nUser git\nHost alpha\nUser ann\n",
+                "Host alpha\nHostName 192.0.2.1\nMatch host 192.0.2.*,BETA\nPort 2201\nMatch all\nUser ann\n",
+                "Host alpha\nHostName 192.0.2.1\nMatch originalhost alpha,gamma-*,!gamma-1\nUser ann\n",
+                "Host beta\nUser ann\nMatch user ann localuser *\nPort 2201\nMatch !user ann !host x\nPort 2202\n",
+                "Match canonical all\nUser never\n",
+                "Host alpha\nHostName 192.0.2.1\nHost 192.0.2.1\nPort 2201\nMatch final host beta\nUser ann\nHostName late\n",
+                "Match host other exec false\nUser never\nMatch exec true\nForwardAgent yes\n",
+                "User ann\nMatch exec true\nUser late\n",
+                "Match host alpha\nInclude included\n",
                 // Included files.
                 "Include included\nUser last\n",
                 "User first\nInclude included\n",
@@ -95,7 +105,9 @@ class SameAsSshTest {
             })
     void both_say_the_same_of_every_host(String text) throws Exception {
         Path file = written(text);
-        Person person = Person.ours(System.getenv());
+        // ssh takes the home directory from the user database.
+        Person person =
+                new Person(Path.of(System.getProperty("user.home")), System.getProperty("user.name"), System.getenv());
 
         for (String host : HOSTS) {
             HostSettings ours = HostSettings.of(file, host, person);

@@ -1,0 +1,180 @@
+package io.skep.provision.ssh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.remote.Credentials;
+import io.skep.plans.remote.Credentials.Fallback;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.provision.lab.Local;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which keys are offered, how often, and what a refusal says. */
+@Timeout(60)
+class IdentitiesTest {
+
+    @TempDir
+    private Path home;
+
+    private final List<Process> agents = new ArrayList<>();
+    private SshConnections connections;
+    private InnerServer server;
+    private Path allowed;
+
+    @BeforeEach
+    void start() throws IOException {
+        connections = new SshConnections(Optional.of(home.resolve("agent")), Optional.of(home));
+        server = InnerServer.start(home, "alpha");
+        allowed = server.endpoint().credentials().key().orElseThrow();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        agents.forEach(Process::destroy);
+        connections.close();
+        server.close();
+    }
+
+    @Test
+    void later_keys_are_offered_after_refused_and_missing_ones() throws Exception {
+        connect(with(Fallback.NONE, key("other"), home.resolve("missing"), allowed));
+
+        assertThat(server.logins()).isOne();
+    }
+
+    @Test
+    void default_identity_files_are_offered_if_no_key_is_configured() throws Exception {
+        Files.copy(allowed, Files.createDirectory(home.resolve(".ssh")).resolve("id_ecdsa"));
+
+        assertThatThrownBy(() -> connect(with(Fallback.AGENT, key("other")))).hasMessageContaining("authorized_keys");
+        connect(with(Fallback.NONE));
+
+        assertThat(server.logins()).isOne();
+    }
+
+    @Test
+    void a_locked_key_or_a_public_key_selects_its_key_in_the_agent() throws Exception {
+        Path locked = Files.copy(allowed, home.resolve("locked"));
+        Local.run("ssh-keygen", "-q", "-p", "-a", "1", "-P", "", "-N", "a long phrase", "-f", locked.toString());
+        Path pub = Path.of(allowed + ".pub");
+
+        assertThatThrownBy(() -> connect(with(Fallback.NONE, locked))).hasMessageContaining("ssh-add " + locked);
+        assertThatThrownBy(() -> connect(with(Fallback.NONE, pub))).hasMessageContaining("is a public key");
+        agent(key("other"), allowed);
+        connect(with(Fallback.NONE, locked));
+        connect(with(Fallback.NONE, pub));
+
+        assertThat(server.logins()).isEqualTo(2);
+    }
+
+    @Test
+    void other_keys_of_the_agent_are_offered_only_as_a_fallback() throws Exception {
+        Path other = key("other");
+        agent(allowed);
+
+        assertThatThrownBy(() -> connect(with(Fallback.NONE, other))).hasMessageContaining("the key " + other);
+        connect(with(Fallback.AGENT, other));
+
+        assertThat(server.logins()).isOne();
+    }
+
+    @Test
+    void keys_beyond_the_servers_limit_are_offered_on_another_connection() throws Exception {
+        server.allowingTries(3);
+
+        connect(with(Fallback.NONE, key("a"), key("b"), key("c"), key("d"), allowed));
+
+        assertThat(server.connections()).isBetween(2, 4);
+    }
+
+    @Test
+    void too_many_keys_for_the_servers_limit_are_reported_before_a_ban() throws Exception {
+        server.allowingTries(1);
+        Endpoint endpoint = with(Fallback.NONE, key("a"), key("b"), key("c"), key("d"), key("e"), key("f"), allowed);
+
+        assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
+        assertThatThrownBy(() -> connect(endpoint)).hasMessageContaining("MaxAuthTries");
+        assertThat(server.connections()).isEqualTo(4);
+    }
+
+    @Test
+    void a_host_that_refuses_the_login_is_not_asked_again_and_again() throws Exception {
+        Endpoint endpoint = with(Fallback.NONE, key("other"));
+
+        for (int attempt = 0; attempt < 6; attempt++) {
+            Duration patience = attempt < 3 ? Duration.ZERO : Duration.ofMinutes(1);
+            assertThatThrownBy(() -> connections.connect("alpha", endpoint, patience))
+                    .hasMessageContaining("check user and key");
+        }
+        assertThat(server.connections()).isEqualTo(3);
+    }
+
+    @Test
+    void a_method_that_the_server_does_not_allow_is_named() {
+        assertThatThrownBy(() -> connect(server.endpointWithPassword("hush")))
+                .hasMessageContaining("does not accept passwords")
+                .hasMessageContaining("publickey");
+        server.askingForPassword();
+        assertThatThrownBy(() -> connect(server.endpoint())).hasMessageContaining("does not accept keys");
+    }
+
+    @Test
+    void advice_on_a_host_key_can_be_followed() throws Exception {
+        HostTrust wrong = new HostTrust.PublicKey(Files.readString(Path.of(key("other") + ".pub")));
+        String fingerprint =
+                Local.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
+
+        assertThatThrownBy(() -> connect(server.endpoint().with(wrong)))
+                .hasMessageContaining("correct host_key in the topology")
+                .hasMessageNotContaining("destroy");
+        assertThatThrownBy(() -> connect(server.endpoint().with(new HostTrust.KnownHosts(Path.of("/dev/null")))))
+                .hasMessageContaining("host_fingerprint = \"" + fingerprint + "\"")
+                .hasMessageNotContaining(">> /dev/null");
+    }
+
+    private void connect(Endpoint endpoint) throws Exception {
+        connections.connect("alpha", endpoint, Duration.ZERO);
+    }
+
+    private Endpoint with(Fallback fallback, Path... keys) throws IOException {
+        return server.endpoint()
+                .with(new Credentials(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(keys),
+                        fallback));
+    }
+
+    private Path key(String name) {
+        Path file = home.resolve(name);
+        Local.run("ssh-keygen", "-q", "-t", "ecdsa", "-N", "", "-f", file.toString());
+        return file;
+    }
+
+    private void agent(Path... keys) throws IOException {
+        Path socket = home.resolve("agent");
+        Process agent = new ProcessBuilder("ssh-agent", "-D", "-s", "-a", socket.toString()).start();
+        agents.add(agent);
+        // It prints its address once it listens.
+        assertThat(agent.getInputStream().read()).isPositive();
+        for (Path key : keys) {
+            Local.run("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", key.toString());
+        }
+    }
+}

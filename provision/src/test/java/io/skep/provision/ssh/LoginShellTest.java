@@ -1,0 +1,100 @@
+package io.skep.provision.ssh;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Output;
+import io.skep.plans.remote.RemoteException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The login shell, and whatever it prints, must not affect commands. */
+@Timeout(60)
+class LoginShellTest {
+
+    private static final String AWKWARD =
+            "it's \"quoted\" \\\\ \\c \\0041 !! %s $HOME `id`\n\tgr\u00fc\u00df ".repeat(80);
+
+    @TempDir
+    private Path directory;
+
+    private final SshConnections connections = new SshConnections(Optional.empty());
+    private InnerServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = InnerServer.start(directory, "alpha");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        connections.close();
+        server.close();
+    }
+
+    @Test
+    void the_line_avoids_everything_that_shells_read_differently() throws Exception {
+        Command command = Command.reading("printf", "%s", AWKWARD);
+
+        for (RootShell shell : List.of(
+                new RootShell("alpha", server.endpoint()),
+                new RootShell("alpha", server.endpointWithSudo("ann", "hush")))) {
+            assertThat(shell.line(command.line()))
+                    .matches("exec( [\\w/:=.-]+| '[ -&(-~]{0,1000}')+")
+                    .doesNotContain("!", "\\\\", "\\'");
+        }
+        assertThat(connect().look(command)).isEqualTo(new Output(0, AWKWARD, ""));
+    }
+
+    @Test
+    void output_of_startup_files_and_exit_handlers_is_not_the_commands() throws Exception {
+        server.withLoginShell(
+                "sh", "-c", "seq 5000; printf Welcome; echo warning >&2; trap 'echo bye' EXIT; eval \"$0\"");
+        Command command =
+                Command.changing("sh", "-c", "cat; echo err >&2; exit 3").fed("in\n".getBytes(UTF_8));
+        List<String> lines = new CopyOnWriteArrayList<>();
+
+        assertThat(connect().run(command)).isEqualTo(new Output(3, "in\n", "err\n"));
+        assertThat(connect().run(command, lines::add, lines::add)).isEqualTo(3);
+        assertThat(lines).containsExactlyInAnyOrder("in", "err");
+    }
+
+    @Test
+    void a_host_that_does_not_run_the_command_is_quoted_whatever_the_exit_status() {
+        for (int exit : List.of(0, 1, 142)) {
+            server.withLoginShell("sh", "-c", "echo Please log in as ubuntu.; exit " + exit);
+
+            assertThatThrownBy(() -> connect().look(Command.reading("true")))
+                    .hasMessageContaining("cannot run commands")
+                    .hasMessageEndingWith("Please log in as ubuntu.")
+                    .isInstanceOfSatisfying(
+                            RemoteException.class,
+                            error -> assertThat(error.retryable()).isFalse());
+        }
+    }
+
+    @Test
+    void a_user_who_is_not_a_sudoer_is_not_advised_to_give_a_password() {
+        server.withLoginShell("sh", "-c", "echo ann is not in the sudoers file. >&2; exit 1");
+
+        assertThatThrownBy(() -> connections.connect("alpha", server.endpointWithSudo("ann", "hush"), Duration.ZERO))
+                .hasMessageContaining("not in the sudoers file")
+                .hasMessageNotContaining("sudo_password");
+    }
+
+    private Connection connect() throws Exception {
+        return connections.connect("alpha", server.endpoint(), Duration.ZERO);
+    }
+}
