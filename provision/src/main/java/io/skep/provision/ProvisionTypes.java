@@ -9,6 +9,7 @@ import io.skep.provision.archive.ArchiveBlock;
 import io.skep.provision.archive.ArchiveType;
 import io.skep.provision.bundle.ImagesAreBundled;
 import io.skep.provision.engine.EngineBlock;
+import io.skep.provision.engine.EngineRestartWarnings;
 import io.skep.provision.engine.EngineType;
 import io.skep.provision.engine.ManagersPastTheProxy;
 import io.skep.provision.tls.Authority;
@@ -44,6 +45,7 @@ public final class ProvisionTypes {
                 new EnginesBeforeClients(),
                 new KeysAreHere(),
                 new RestartsAreTold(),
+                new EngineRestartWarnings(),
                 new ImagesAreBundled(),
                 new ManagersPastTheProxy());
     }

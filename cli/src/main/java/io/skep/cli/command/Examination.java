@@ -19,6 +19,7 @@ import io.skep.provision.doctor.HostSight;
 import io.skep.provision.doctor.Port;
 import io.skep.provision.doctor.PortProbe;
 import io.skep.provision.doctor.Wire;
+import io.skep.provision.engine.EnginePreflight;
 import io.skep.swarm.legacy.LegacySight;
 import io.skep.swarm.legacy.LegacySurvey;
 import java.util.ArrayList;
@@ -54,6 +55,9 @@ record Examination(DoctorText text) {
                         Optional.ofNullable(topology.resources().get(host.as("engine")));
                 if (engine.isPresent()) {
                     CertificateRule.of(window, engine.get(), name).ifPresent(findings::add);
+                    boolean member = topology.resources().containsKey(host.as("node"));
+                    EnginePreflight.ofCurrentSettings(name, looking, member)
+                            .forEach(problem -> findings.add(Finding.of(problem)));
                 }
                 if (!sight.engine().isBlank()) {
                     List<LegacySight> there = LegacySurvey.on(window, host);

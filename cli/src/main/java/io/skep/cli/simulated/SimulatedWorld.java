@@ -132,6 +132,11 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
         return host(machine(name)).computer().file(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
+    /** Writes a file on a host behind skep's back. */
+    public void write(String name, String path, String text) {
+        host(machine(name)).computer().write(path, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** A host is destroyed behind skep's back. */
     public void vanish(String name) {
         machines.lose(machine(name).tag());

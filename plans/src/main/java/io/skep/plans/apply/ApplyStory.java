@@ -53,8 +53,9 @@ public final class ApplyStory {
             Looked looked = lookedAsPlanned(stored, plan, stale);
             State state = noted(stored, plan.terms().notes());
             stale.against(new Resolution(setting.resolving(), looked.facts()::of));
-            preflight.over(
-                    plan, new Sight(setting, Ownership.of(state, plan.topology()), looked.facts(), looked.seen()));
+            Sight refreshedView =
+                    new Sight(setting, Ownership.of(state, plan.topology()), looked.facts(), looked.seen());
+            preflight.over(plan, new DefaultPreflightContext(refreshedView, new Redaction()));
             Bookkeeping bookkeeping = new Bookkeeping(plan, looked.facts(), setting.resolving());
             List<JournalEntry> refreshed = bookkeeping.refreshed(state, looked.seen(), form);
             Promised promised = new Promised(plan.terms(), new Resolution(setting.resolving(), looked.facts()::of));

@@ -14,10 +14,10 @@ public interface Preflight {
     Preflight NONE = (_, _) -> {};
 
     /**
-     * Fails with {@link Unfit} where the plan would certainly come to grief; whoever made this is told of lesser things. Must end within a minute or
-     * two, whatever does not answer, and ask nothing where the plan touches nothing it could judge.
+     * Fails with {@link Unfit} where the plan would certainly come to grief; whoever made this is told of lesser things. Must not wait long for a host
+     * that does not answer, and must ask nothing where the plan touches nothing it could judge.
      *
-     * @param window onto what was seen a moment ago
+     * @param context with the results of the refresh that has just ended
      */
-    void over(Plan plan, Window window) throws InterruptedException;
+    void over(Plan plan, PreflightContext context) throws InterruptedException;
 }

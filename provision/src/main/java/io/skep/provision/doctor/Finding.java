@@ -1,5 +1,7 @@
 package io.skep.provision.doctor;
 
+import io.skep.provision.engine.EngineProblem;
+
 /**
  * Something that a person should know of a host.
  *
@@ -10,6 +12,11 @@ package io.skep.provision.doctor;
  * @param remedy what to do
  */
 public record Finding(boolean fatal, String check, String host, String what, String remedy) {
+
+    /** A problem with an engine's version or settings. */
+    public static Finding of(EngineProblem problem) {
+        return new Finding(problem.fatal(), "engine", problem.host(), problem.what(), problem.remedy());
+    }
 
     /** The same as a warning. */
     Finding lesser() {

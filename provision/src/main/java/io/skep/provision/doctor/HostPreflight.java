@@ -3,10 +3,12 @@ package io.skep.provision.doctor;
 import io.skep.plans.apply.Event;
 import io.skep.plans.apply.Listener;
 import io.skep.plans.apply.Preflight;
+import io.skep.plans.apply.PreflightContext;
 import io.skep.plans.apply.Window;
 import io.skep.plans.failure.Unfit;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.resource.Address;
+import io.skep.provision.engine.EnginePreflight;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,8 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Looks over the hosts on which a plan installs engines or which it takes into the swarm, as the doctor does, and refuses the plan where it would
- * certainly come to grief there. Changes nothing on them; asks no host where a plan does neither. Takes a few seconds, or about twenty where a port
- * is blocked; whatever does not answer, less than two minutes.
+ * certainly come to grief there. Takes a few seconds, or about twenty where a port is blocked; whatever does not answer, less than two
+ * minutes. Then {@link EnginePreflight} checks the engine changes, which includes downloading the packages of an upgrade.
  *
  * @param now this machine's clock
  * @param listener is told which hosts are looked at meanwhile
@@ -40,20 +42,26 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
     }
 
     @Override
-    public void over(Plan plan, Window window) throws InterruptedException {
-        ConcernedHosts hosts = ConcernedHosts.of(plan, window);
-        if (hosts.subjects().isEmpty()) {
-            return;
-        }
+    public void over(Plan plan, PreflightContext context) throws InterruptedException {
+        ConcernedHosts hosts = ConcernedHosts.of(plan, context);
+        EnginePreflight engines = new EnginePreflight(plan, context);
         Instant start = now.get();
         SortedSet<Address> looked = new TreeSet<>(hosts.subjects());
         looked.addAll(hosts.company(new Demands(plan.wanted())));
-        looked.forEach(host -> listener.on(new Event.LookStarted(host)));
+        SortedSet<Address> contacted = new TreeSet<>(looked);
+        contacted.addAll(engines.hosts());
+        contacted.forEach(host -> listener.on(new Event.LookStarted(host)));
         try {
-            judge(findings(plan, window, hosts, looked));
+            List<Finding> findings =
+                    new ArrayList<>(hosts.subjects().isEmpty() ? List.of() : findings(plan, context, hosts, looked));
+            // Nothing is downloaded for a plan that is refused anyway.
+            if (findings.stream().noneMatch(Finding::fatal)) {
+                engines.problems().forEach(problem -> findings.add(Finding.of(problem)));
+            }
+            judge(findings);
         } finally {
             Duration took = Duration.between(start, now.get());
-            looked.forEach(host -> listener.on(new Event.LookEnded(host, took)));
+            contacted.forEach(host -> listener.on(new Event.LookEnded(host, took)));
         }
     }
 

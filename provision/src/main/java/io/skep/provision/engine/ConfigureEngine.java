@@ -9,7 +9,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Brings an engine's settings to what the spec says and has the engine run with them. Settings of others stay. The engine is restarted only when
@@ -54,6 +53,8 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
             return host.outputs(wanted);
         }
         checkNothingIsLost(host.name(), status, before, after);
+        SettingsChange change = new SettingsChange(host.name(), status, HostSetup.of(host.connection()), before, after);
+        refuseCertainFailure(change);
         if (unchanged) {
             Optional<String> wrong = host.restarted(wanted, tls.isPresent());
             if (wrong.isPresent()) {
@@ -61,25 +62,32 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
             }
             return host.outputs(wanted);
         }
-        change(host, status, before, after, wanted);
+        apply(host, change, wanted);
         return host.outputs(wanted);
     }
 
-    private static void change(
-            EngineHost host, EngineStatus status, EngineFiles before, EngineFiles after, Entries wanted)
+    /** The preflight check finds the same, but it can be skipped, and it does not see hosts that the plan creates. */
+    private static void refuseCertainFailure(SettingsChange change) {
+        Optional<EngineProblem> problem = change.flagConflicts().stream()
+                .findFirst()
+                .or(() -> change.liveRestore().filter(_ -> FormerEngine.member(change.status())))
+                .or(() -> change.masked().filter(_ -> !change.reloads()));
+        if (problem.isPresent()) {
+            throw problem.get().error();
+        }
+    }
+
+    private static void apply(EngineHost host, SettingsChange change, Entries wanted)
             throws RemoteException, InterruptedException {
+        EngineStatus status = change.status();
+        EngineFiles before = change.before();
+        EngineFiles after = change.after();
         host.write(after, before);
         Output valid = host.connection().run(EngineService.VALIDATE);
         if (!valid.ok()) {
             throw refused(host, status, valid.out());
         }
-        Set<String> keys = DaemonSettings.changed(before.daemon(), after.daemon());
-        boolean reload = status.works()
-                && !status.pending()
-                && before.dropIn().equals(after.dropIn())
-                && before.tls().equals(after.tls())
-                && DaemonSettings.reloadable(keys);
-        if (!reload || !host.connection().run(host.service().reload()).ok()) {
+        if (!change.reloads() || !reloaded(host, status)) {
             host.world().say("restarting the engine");
             boolean sockets = status.pending() || after.tls().listensElsewhere(before.tls());
             Optional<String> wrong = host.restarted(wanted, sockets);
@@ -88,6 +96,21 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
             }
         }
         EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
+    }
+
+    /** The plan showed no restart, so a failed reload falls back to one only if the engine has no containers and no swarm to disturb. */
+    private static boolean reloaded(EngineHost host, EngineStatus status) throws RemoteException, InterruptedException {
+        if (host.connection().run(host.service().reload()).ok()) {
+            return true;
+        }
+        if (status.answers().filter(running -> running.containers() > 0).isEmpty() && !FormerEngine.member(status)) {
+            return false;
+        }
+        String why = host.journal();
+        EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
+        throw new UserError(
+                host.name() + ": Docker Engine did not reload its settings: " + why
+                        + ". The old file was restored, and the engine was not restarted. Fix the cause or restart the engine, then run skep apply");
     }
 
     /** The engine would not take the file: nothing was restarted yet, so the old file is all there is to put back. */
@@ -103,7 +126,7 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
     }
 
     /** An engine that starts with another folder or driver has forgotten its containers and its place in a swarm. */
-    private static void checkNothingIsLost(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
+    static void checkNothingIsLost(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
         status.answers().ifPresent(running -> {
             boolean moves = differs(after, "data-root", running.root())
                     || differs(after, "storage-driver", running.driver())

@@ -45,8 +45,16 @@ final class DockerGroup {
         if (!missing.isEmpty()) {
             missing.removeAll(members(host.connection()));
         }
-        List<String> unknown = new ArrayList<>();
+        checkExist(host, missing);
         for (String user : missing) {
+            EngineFiles.checked(host.connection().run(adding(user, host.facts())));
+        }
+    }
+
+    /** Fails if the host does not know one of the users. */
+    static void checkExist(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
+        List<String> unknown = new ArrayList<>();
+        for (String user : users) {
             if (!host.connection().look(knowing(user)).ok()) {
                 unknown.add(user);
             }
@@ -54,9 +62,6 @@ final class DockerGroup {
         if (!unknown.isEmpty()) {
             throw new UserError(host.name() + ": there is no user " + String.join(", ", unknown)
                     + ", who is to use docker. Make the user there, or take it out of users, and apply again");
-        }
-        for (String user : missing) {
-            EngineFiles.checked(host.connection().run(adding(user, host.facts())));
         }
     }
 

@@ -49,16 +49,18 @@ record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             mv %1$s.new %1$s
             """.formatted(KEPT, PAIRS));
 
-    /** Puts back what was kept. */
+    /** Puts back what was kept, through the link if daemon.json is one. */
     static final Command RESTORE = Command.changing("sh", "-c", """
             set -e
             [ -e %1$s ] || exit 0
             for pair in %2$s; do
+              file=${pair#*=}
+              if [ "${pair%%%%=*}" = daemon.json ] && [ -L "$file" ] && [ -f "$file" ]; then file=$(readlink -f "$file"); fi
               if [ -e "%1$s/${pair%%%%=*}" ]; then
-                cp -p "%1$s/${pair%%%%=*}" "${pair#*=}.skep-old"
-                mv "${pair#*=}.skep-old" "${pair#*=}"
+                cp -p "%1$s/${pair%%%%=*}" "$file.skep-old"
+                mv "$file.skep-old" "$file"
               else
-                rm -f "${pair#*=}"
+                rm -f "$file"
               fi
             done
             [ ! -d /run/systemd/system ] || systemctl daemon-reload
@@ -82,11 +84,7 @@ record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     /** Writes what differs from {@code before}; the caller has kept that. */
     void write(Connection host, EngineFiles before) throws RemoteException, InterruptedException {
         if (!daemon.equals(before.daemon)) {
-            if (daemon.isEmpty()) {
-                checked(host.run(Command.changing("rm", "-f", DAEMON)));
-            } else {
-                host.upload(JsonValues.file(daemon), DAEMON, "0644");
-            }
+            HostSetup.of(host).writeDaemon(host, daemon);
         }
         if (!dropIn.equals(before.dropIn)) {
             EnvironmentFile.of(host).write(host, dropIn);

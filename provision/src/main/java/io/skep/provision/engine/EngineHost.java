@@ -9,6 +9,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.HostFacts;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -89,7 +90,23 @@ record EngineHost(World world, Address engine, Connection connection, String nam
         if (!output.ok() && !output.out().isBlank()) {
             return Optional.of("its socket cannot be opened: " + output.out().strip());
         }
-        return output.ok() ? wrong(status(), spec) : Optional.of(journal());
+        if (!output.ok()) {
+            // If systemd refused to start the unit at all, the journal holds only lines of earlier runs.
+            Optional<String> refusal = output.err()
+                    .lines()
+                    .filter(line -> line.startsWith("Failed to restart "))
+                    .findFirst();
+            return refusal.isPresent() ? refusal : Optional.of(journal());
+        }
+        return unhealthy(status(), spec);
+    }
+
+    /** What is wrong with an engine that has just started: it must run as the spec says, and start a container. */
+    Optional<String> unhealthy(EngineStatus status, Entries spec) throws RemoteException, InterruptedException {
+        Optional<String> wrong = wrong(status, spec);
+        return wrong.isPresent()
+                ? wrong
+                : ContainerCheck.failure(this, List.of()).map(why -> "it runs, but starts no container: " + why);
     }
 
     /** What is wrong with an engine that should run as a spec says. */

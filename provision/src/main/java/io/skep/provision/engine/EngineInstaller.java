@@ -76,6 +76,11 @@ public interface EngineInstaller {
      */
     Command install(Optional<String> version, String printed);
 
+    /** Long: downloads what {@link #install} needs and installs nothing; empty if the installer cannot separate the two. */
+    default Optional<Command> download(Optional<String> version, String printed) {
+        return Optional.empty();
+    }
+
     /** Long, after {@link #prepare}: installs what an engine needs besides to run as a user; empty where it has no package for that. */
     default Optional<Command> rootless() {
         return Optional.empty();

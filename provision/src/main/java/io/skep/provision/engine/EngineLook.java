@@ -47,6 +47,9 @@ record EngineLook(Window window, Target target) {
         EngineFiles files = EngineFiles.of(host, name);
         Entries values = withTls(settings(files), host, files)
                 .with(EngineSpec.RUNNING, Values.bool(status.works()))
+                .with(
+                        EngineSpec.RESTART_DUE,
+                        target.recorded().isEmpty() && status.outdated() ? EngineSpec.TRUE : Value.NOTHING)
                 .with(EngineSpec.VERSION, version(status))
                 .with(EngineSource.ATTRIBUTE, source(host))
                 .with(EngineSpec.PATCH_LEVEL, patchLevel(host))

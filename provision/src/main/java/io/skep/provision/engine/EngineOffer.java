@@ -7,6 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What an installer has for a host.
@@ -41,6 +42,19 @@ record EngineOffer(EngineInstaller installer, Optional<String> wanted, Output pr
 
     Command installation() {
         return installer.install(exact(), printed);
+    }
+
+    /** Downloads the packages, if the installer can. Other failures than of the download itself are left to the installation, which releases holds first. */
+    Optional<String> downloadFailure(EngineHost host, String id) throws RemoteException, InterruptedException {
+        Optional<Command> download = installer.download(exact(), printed);
+        if (download.isEmpty()) {
+            return Optional.empty();
+        }
+        Output output = InstallEngine.detached(host, id, download.get());
+        boolean failed = !output.ok()
+                && Stream.of("Failed to fetch", "enough free space", "No space left")
+                        .anyMatch(output.out()::contains);
+        return failed ? Optional.of(InstallEngine.complaints(output.out())) : Optional.empty();
     }
 
     /** Fails where there is nothing to install, with what there is. */

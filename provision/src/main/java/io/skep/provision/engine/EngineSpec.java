@@ -20,6 +20,9 @@ final class EngineSpec {
 
     static final String PROFILE = "profile";
     static final String RUNNING = "running";
+    /** Observed on an engine that is not in the state yet, if it runs an older version than its packages hold. */
+    static final String RESTART_DUE = "restart_due";
+
     static final String VERSION = "version";
     static final String PRELOAD = "preload";
     static final String USERS = "users";
@@ -49,6 +52,7 @@ final class EngineSpec {
             USERS,
             Rootless.ATTRIBUTE,
             RUNNING,
+            RESTART_DUE,
             ON_FAILURE,
             ON_DESTROY,
             PATCH_LEVEL,

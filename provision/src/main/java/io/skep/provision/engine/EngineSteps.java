@@ -71,11 +71,42 @@ final class EngineSteps {
             parts.add(Part.PROGRAMS); // it may have to be taken back
         }
         boolean renews = differences.stream().anyMatch(each -> each.path().equals("tls.rotation"));
-        return making(
+        List<Step> steps = making(
                 update.address(),
                 update.after(),
                 update.before(),
                 new Extent(parts, false, renews, followedBy, former));
+        boolean drained = !followedBy.isEmpty()
+                && Values.boolOf(update.before(), EngineSpec.RUNNING).orElse(false)
+                && differences.stream().anyMatch(EngineSteps::restarts);
+        return steps.stream()
+                .map(step -> drained && step instanceof ConfigureEngine configure && showsAsDrift(configure)
+                        ? new ConfigureDrainedEngine(
+                                configure.address(), configure.spec(), configure.dropped(), configure.renews())
+                        : step)
+                .toList();
+    }
+
+    /**
+     * Whether the next plan finds the change again if it is rolled back and still recorded as done. It would not find a renewal or a removed
+     * setting, so those must fail their step. Log options are compared as a whole.
+     */
+    private static boolean showsAsDrift(ConfigureEngine step) {
+        return !step.renews()
+                && step.dropped().entries().keySet().stream()
+                        .allMatch(name ->
+                                name.equals("log_opts") && step.spec().entries().containsKey(name));
+    }
+
+    /** Whether removing this difference restarts a running engine. */
+    static boolean restarts(Difference difference) {
+        return switch (part(attribute(difference))) {
+            case PROGRAMS, SYSTEM -> true;
+            case SETTINGS ->
+                !DaemonSettings.reloadable(Set.of(DaemonSettings.keyOf(attribute(difference))
+                        .orElseGet(() -> difference.path().replaceFirst("^options\\[\"(.*)\"]$", "$1"))));
+            case IMAGES, USERS, RECORD -> false;
+        };
     }
 
     private static Part part(String attribute) {

@@ -188,6 +188,8 @@ public final class EngineType implements ResourceType {
                 InstallEngine.class,
                 "ConfigureEngine",
                 ConfigureEngine.class,
+                "ConfigureDrainedEngine",
+                ConfigureDrainedEngine.class,
                 "PreloadImages",
                 PreloadImages.class,
                 "PatchSystem",

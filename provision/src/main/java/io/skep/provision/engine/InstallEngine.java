@@ -48,11 +48,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         Entries wanted = world.resolve(spec);
         Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
         EngineStatus before = host.status();
-        boolean there = before.installed()
-                && !before.unfinished()
-                && version.filter(asked -> !EngineVersion.fits(asked, before.binary()))
-                        .isEmpty()
-                && !moves(host, wanted);
+        boolean there = !needed(host, before, wanted);
         if (!there) {
             HostFacts facts = host.facts();
             EngineInstaller installer = EngineSources.fitting(host.name(), facts, wanted);
@@ -65,7 +61,10 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
                 Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
                 tls.ifPresent(asked -> asked.check(host.name(), facts, false));
                 EngineFiles found = host.files();
-                Entries first = LogLimit.first(wanted, found.daemon());
+                Entries first =
+                        LogLimit.overriddenBy(HostSetup.of(host.connection()).flags(found))
+                                ? wanted
+                                : LogLimit.first(wanted, found.daemon());
                 host.write(host.wanted(found, first, Entries.NONE, before.pending()), found);
             }
             try {
@@ -98,6 +97,45 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
             }
         }
         return EngineOutputs.settled(host.outputs(wanted), world.outputs(address));
+    }
+
+    /** Whether packages have to be installed for the engine to be the desired one. */
+    static boolean needed(EngineHost host, EngineStatus status, Entries wanted)
+            throws RemoteException, InterruptedException {
+        return !status.installed()
+                || status.unfinished()
+                || Values.textOf(wanted, EngineSpec.VERSION)
+                        .filter(asked -> !EngineVersion.fits(asked, status.binary()))
+                        .isPresent()
+                || moves(host, wanted);
+    }
+
+    /** Does the part of an upgrade that leaves the running engine alone, and fails if the upgrade would. */
+    static void stage(EngineHost host, EngineStatus status, Entries wanted)
+            throws RemoteException, InterruptedException {
+        HostFacts facts = host.facts();
+        EngineInstaller installer = EngineSources.fitting(host.name(), facts, wanted);
+        checkOrigin(host, installer, status, wanted);
+        Optional<BroughtFile> file = installer.brings();
+        if (file.isPresent()) {
+            file.get().bring(host);
+        }
+        Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
+        ImageStore store = new ImageStore(host, status, wanted);
+        if (installer.renewable()) {
+            EngineOffer known = EngineOffer.of(host, installer, facts, version, false);
+            if (known.whole() && known.downloadFailure(host, "download").isEmpty()) {
+                store.checkKept(known.next());
+                return;
+            }
+        }
+        EngineOffer fresh = EngineOffer.of(host, installer, facts, version, true);
+        fresh.check(host.name());
+        store.checkKept(fresh.next());
+        Optional<String> failure = fresh.downloadFailure(host, "download-again");
+        if (failure.isPresent()) {
+            throw new UserError(host.name() + ": the packages of Docker Engine cannot be downloaded: " + failure.get());
+        }
     }
 
     /** Settings that were written for an engine that did not come are of no use to anybody. Whatever comes of that, the failure is told. */
@@ -176,7 +214,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         EngineStatus status = host.status();
         Entries asked = fresh ? wanted : Entries.NONE;
         Optional<String> wrong =
-                status.works() && !status.outdated() ? host.wrong(status, asked) : host.restarted(asked);
+                status.works() && !status.outdated() ? host.unhealthy(status, asked) : host.restarted(asked);
         if (wrong.isPresent() && EngineSpec.listen(asked).isPresent()) {
             // Its packages may have opened its socket before they heard of where else it is to listen.
             wrong = host.restarted(asked, true);

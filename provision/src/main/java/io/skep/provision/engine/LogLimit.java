@@ -2,6 +2,7 @@ package io.skep.provision.engine;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,6 +30,13 @@ final class LogLimit {
                 || file.has(DRIVER)
                 || file.has(OPTIONS);
         return written ? spec : spec.with("log_opts", LIMIT);
+    }
+
+    /** Whether dockerd's flags already decide on logging, so that the limit would keep the engine from starting. */
+    static boolean overriddenBy(List<HostSetup.Flag> flags) {
+        return flags.stream()
+                .anyMatch(flag -> flag.key().equals(OPTIONS)
+                        || (flag.key().equals(DRIVER) && !flag.value().equals(USUAL)));
     }
 
     /** Takes the limit out of settings in which another driver follows the usual one, since most others refuse these options. */

@@ -13,6 +13,7 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -63,6 +64,12 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
             EngineFiles.checked(host.connection().run(SystemPatches.REBOOT));
         }
         awaitEngine(host);
+        Optional<String> failure = ContainerCheck.failure(host, List.of());
+        if (failure.isPresent()) {
+            throw new UserError(
+                    host.name() + ": Docker Engine starts no container since the system's packages were upgraded: "
+                            + failure.get() + ". Fix the host, then run skep apply");
+        }
         host.connection().upload(level.getBytes(StandardCharsets.UTF_8), SystemPatches.LEVEL, "0644");
         return host.outputs(wanted);
     }

@@ -74,6 +74,7 @@ public final class SimulatedEngine {
     /** Does what one of this room's commands does; empty for a command it does not know. */
     public Optional<Output> answer(Command command) {
         return files(command)
+                .or(() -> SimulatedChecks.answer(command, () -> daemon().filter(_ -> runs())))
                 .or(() -> service(SimulatedRootless.asRoot(command)))
                 .or(() -> new SimulatedRootless(files, () -> running = "").answer(command))
                 .or(() -> packages(command))
@@ -117,7 +118,7 @@ public final class SimulatedEngine {
         if (line.equals(EngineReading.COMMAND.line())) {
             return Optional.of(new Output(0, told(), ""));
         } else if (line.equals(EngineService.VALIDATE.line())) {
-            return Optional.of(daemon().isPresent() ? DONE : FAILED);
+            return Optional.of(daemon().map(SimulatedChecks::validated).orElse(FAILED));
         } else if (line.equals(EngineService.RESTART.line())) {
             running = daemon().isPresent() ? binary : "";
             return Optional.of(runs() ? DONE : FAILED);

@@ -1,7 +1,7 @@
 package io.skep.provision.fake;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.PreflightContext;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A world of hosts that a test put into it. Its clock moves only when somebody waits. */
-public final class FakeWorld implements World {
+public final class FakeWorld implements PreflightContext {
 
     private final Path folder;
     private final TreeMap<Address, Connection> hosts = new TreeMap<>();
@@ -85,6 +85,17 @@ public final class FakeWorld implements World {
             clear.put(key, inner instanceof Entries nested ? resolve(nested) : inner);
         });
         return new Entries(clear);
+    }
+
+    @Override
+    public int parallelism() {
+        return 1;
+    }
+
+    /** Nothing is masked here. */
+    @Override
+    public String redact(String text) {
+        return text;
     }
 
     @Override

@@ -41,6 +41,7 @@ class ConfigureEngineTest {
                         "write /etc/docker/daemon.json 0644",
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
+                        ContainerCheck.COMMAND.line(),
                         EngineFiles.FORGET.line());
     }
 
@@ -152,7 +153,7 @@ class ConfigureEngineTest {
         configure(Entries.NONE);
 
         assertThat(engine.running()).isEqualTo("20.10.24");
-        assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line());
+        assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test
@@ -187,7 +188,8 @@ class ConfigureEngineTest {
                         line -> assertThat(line).isEqualTo("rm -f " + DAEMON),
                         line -> assertThat(line).isEqualTo(EngineFiles.FORGET.line()),
                         line -> assertThat(line).contains("apt-mark unhold"),
-                        line -> assertThat(line).isEqualTo(EngineService.RESTART.line()));
+                        line -> assertThat(line).isEqualTo(EngineService.RESTART.line()),
+                        line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()));
     }
 
     @Test

@@ -61,6 +61,7 @@ class EngineTlsTest {
                         "write /etc/systemd/system/docker.socket.d/skep.conf 0644",
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
+                        ContainerCheck.COMMAND.line(),
                         EngineFiles.FORGET.line());
         assertThat(engine.host.file(EngineFiles.DAEMON)).hasValue("""
                 {
@@ -140,6 +141,7 @@ class EngineTlsTest {
                         "write /etc/docker/ca.pem 0444",
                         EngineService.VALIDATE.line(),
                         EngineService.RESTART.line(),
+                        ContainerCheck.COMMAND.line(),
                         EngineFiles.FORGET.line());
         assertThat(engine.host.file(TlsFiles.CERTIFICATE)).hasValue(before);
         assertThat(standing(SPEC)).isEqualTo("valid");
@@ -215,6 +217,7 @@ class EngineTlsTest {
                         "rm -f /etc/systemd/system/docker.service.d/10-machine.conf",
                         EngineService.VALIDATE.line(),
                         EngineService.REOPEN.line(),
+                        ContainerCheck.COMMAND.line(),
                         EngineFiles.FORGET.line());
     }
 

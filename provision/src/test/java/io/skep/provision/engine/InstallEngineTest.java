@@ -36,6 +36,7 @@ class InstallEngineTest {
                         line -> assertThat(line)
                                 .startsWith("detached act-1-install: ")
                                 .contains("docker.io=20.10.24+dfsg1-1+b3"),
+                        line -> assertThat(line).isEqualTo(ContainerCheck.COMMAND.line()),
                         line -> assertThat(line).isEqualTo(EngineFiles.FORGET.line()));
         assertThat(engine.host.file("/etc/docker/daemon.json"))
                 .hasValueSatisfying(file -> assertThat(file).contains("\"log-driver\" : \"local\""));
@@ -90,7 +91,7 @@ class InstallEngineTest {
         install(engine, SPEC);
 
         assertThat(engine.running()).isEqualTo("20.10.24+dfsg1");
-        assertThat(engine.host.changes()).last().isEqualTo(EngineService.RESTART.line());
+        assertThat(engine.host.changes()).endsWith(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test
@@ -99,7 +100,7 @@ class InstallEngineTest {
 
         install(engine, SPEC);
 
-        assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line());
+        assertThat(engine.host.changes()).containsExactly(EngineService.RESTART.line(), ContainerCheck.COMMAND.line());
     }
 
     @Test

@@ -55,6 +55,7 @@ class ServiceControlTest {
                                 + " >> /etc/default/docker'",
                         EngineService.VALIDATE.line(),
                         of("sysvinit").restart().line(),
+                        ContainerCheck.COMMAND.line(),
                         EngineFiles.FORGET.line());
         assertThat(engine.host.file("/etc/docker/skep.env")).hasValue("""
                 # Written by skep; changes made here are lost.

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
  * on either stream, {@code =} before the exit status. A script that was sent before is named by its number.
  */
 final class Transcript implements Connection {
+
+    /** These two use no package tool and are not in the text. Beside a real host they run there; in playback they find a tidy, working host. */
+    private static final Set<String> UNRECORDED = Set.of(HostSetup.COMMAND.line(), ContainerCheck.COMMAND.line());
 
     private final Optional<Connection> host;
     private final Deque<String> recorded;
@@ -100,6 +104,9 @@ final class Transcript implements Connection {
     }
 
     private Output exchange(String sent, Act act) throws RemoteException, InterruptedException {
+        if (UNRECORDED.contains(sent)) {
+            return host.isPresent() ? act.on(host.get()) : new Output(0, "", "");
+        }
         String asked = marked("$", named(sent));
         Output output = host.isPresent() ? act.on(host.get()) : played(asked);
         text.append(asked)

@@ -68,6 +68,12 @@ record AptPackages(List<String> own, List<String> others) {
                         + marked("hold", String.join(" ", own) + " $held") + "exit $status\n");
     }
 
+    /** Downloads packages into apt's cache. Holds stay in place. */
+    static Command download(List<String> words) {
+        return AptScript.of("apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
+                + Command.quoted(words) + "\n");
+    }
+
     /** Installs the package with RootlessKit, and what that needs for ids, a network and limits. */
     static Command rootless(String kit) {
         return AptScript.of("apt install " + kit + " uidmap slirp4netns dbus-user-session\n");

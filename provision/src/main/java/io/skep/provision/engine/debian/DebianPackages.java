@@ -90,6 +90,15 @@ public final class DebianPackages implements EngineInstaller {
 
     @Override
     public Command install(Optional<String> version, String printed) {
+        return AptPackages.DISTRIBUTION.install(packages(version, printed));
+    }
+
+    @Override
+    public Optional<Command> download(Optional<String> version, String printed) {
+        return Optional.of(AptPackages.download(packages(version, printed)));
+    }
+
+    private static List<String> packages(Optional<String> version, String printed) {
         SortedMap<String, List<String>> offered = Madison.versions(printed);
         List<String> words = new ArrayList<>();
         words.add(ENGINE + version.map(exact -> "=" + exact).orElse(""));
@@ -106,7 +115,7 @@ public final class DebianPackages implements EngineInstaller {
                     .ifPresent(newest -> words.add(name + "=" + newest));
         }
         words.addAll(List.of("iptables", "ca-certificates"));
-        return AptPackages.DISTRIBUTION.install(words);
+        return words;
     }
 
     @Override

@@ -75,6 +75,15 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
 
     /** The same of packages that come from anywhere. */
     static Command installation(Optional<String> version, String printed) {
+        return AptPackages.DOCKER.install(packages(version, printed));
+    }
+
+    @Override
+    public Optional<Command> download(Optional<String> version, String printed) {
+        return Optional.of(AptPackages.download(packages(version, printed)));
+    }
+
+    private static List<String> packages(Optional<String> version, String printed) {
         SortedMap<String, List<String>> offered = Madison.versions(printed);
         Optional<String> engine = version.or(
                 () -> offered.getOrDefault(ENGINE, List.of()).stream().findFirst());
@@ -83,7 +92,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
         words.add(exact(PROGRAM, engine.filter(offered.getOrDefault(PROGRAM, List.of())::contains)));
         words.add(exact(
                 CONTAINERD, offered.getOrDefault(CONTAINERD, List.of()).stream().findFirst()));
-        return AptPackages.DOCKER.install(words);
+        return words;
     }
 
     private static String exact(String name, Optional<String> version) {

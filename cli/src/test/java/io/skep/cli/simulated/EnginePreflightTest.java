@@ -1,0 +1,142 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An engine change that cannot succeed is refused before any node is drained, or rolled back on the first node. */
+class EnginePreflightTest {
+
+    private static final String DAEMON = "/etc/docker/daemon.json";
+    private static final List<String> HOSTS = List.of("a", "b", "c");
+
+    @TempDir
+    private Path folder;
+
+    private final AtomicInteger restarts = new AtomicInteger();
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedSkep skep = new SimulatedSkep(Path.of(""), new FakePace());
+
+    @BeforeEach
+    void a_manager_and_two_workers() throws IOException {
+        FakePace pace = new FakePace();
+        world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Fate() {
+            @Override
+            public void before(String place, String act) {
+                restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
+            }
+
+            @Override
+            public void after(String place, String act) {}
+        });
+        skep = new SimulatedSkep(folder, world, pace);
+        write("27.5", "");
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        restarts.set(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    28.99 | ``                                          | there is no Docker Engine 28.99
+                    27.5  | options = { max-concurent-downloads = 5 }   | any configuration option: max-concurent-downloads
+                    28.5  | options = { max-concurent-downloads = 5 }   | Change it to "max-concurrent-downloads"
+                    27.5  | options = { log-level = "loud" }            | invalid logging level: loud
+                    27.5  | log_opts = { max-size = "ten" }             | invalid size: 'ten'
+                    27.5  | data_root = "/data"                         | keeps its place in a swarm
+                    28.5  | source = "none"                             | keeps skep from installing
+                    """)
+    void a_change_that_must_fail_is_refused(String version, String setting, String reason) throws IOException {
+        write(version, setting);
+
+        assertRefused(skep.type("apply", "-auto-approve"), reason);
+
+        write("27.5", "");
+        assertThat(skep.type("plan", "-detailed-exitcode").exit()).isZero();
+    }
+
+    @Test
+    void a_saved_plan_is_checked_too() throws IOException {
+        write("28.99", "");
+        skep.type("plan", "-out=saved");
+
+        assertRefused(skep.type("apply", "saved"), "there is no Docker Engine 28.99");
+    }
+
+    @Test
+    void a_host_is_not_replaced_for_a_version_that_its_packages_lack() throws IOException {
+        write("28.99", "");
+
+        assertRefused(skep.type("apply", "-auto-approve", "-replace=host.c"), "c: there is no Docker Engine 28.99");
+    }
+
+    @Test
+    void live_restore_in_a_hosts_own_file_is_found_and_the_topology_can_turn_it_off() throws Exception {
+        world.write("c", DAEMON, "{\"live-restore\": true}");
+        Left doctor = skep.type("doctor");
+        assertThat(doctor.exit()).isNotZero();
+        assertThat(doctor.out()).contains("enables live-restore");
+
+        write("28.5", "");
+        assertRefused(skep.type("apply", "-auto-approve"), "c: /etc/docker/daemon.json enables live-restore");
+
+        write("27.5", "options = { live-restore = false }");
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        assertThat(skep.type("doctor").exit()).isZero();
+    }
+
+    @Test
+    void settings_that_start_no_container_are_rolled_back_on_the_first_node_which_takes_tasks_again()
+            throws IOException {
+        List<Optional<String>> before =
+                HOSTS.stream().map(host -> world.file(host, DAEMON)).toList();
+        write("27.5", "log_opts = { max-size = \"ten\" }");
+
+        Left left = skep.type("apply", "-auto-approve", "-skip-preflight");
+
+        assertThat(left.exit()).as(left.out()).isEqualTo(6);
+        assertThat(left.out() + left.err()).contains("starts no container", "invalid size: 'ten'");
+        assertThat(restarts)
+                .as("one restart with the new settings, one with the old")
+                .hasValue(2);
+        assertThat(HOSTS.stream().map(host -> world.file(host, DAEMON))).isEqualTo(before);
+        assertThat(skep.type("status").out()).doesNotContain("drain");
+        assertThat(skep.type("plan").out()).contains("engine \"a\"", "engine \"b\"", "engine \"c\"");
+    }
+
+    private void assertRefused(Left left, String reason) {
+        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(8);
+        assertThat(left.err().replaceAll("\\s+", " ")).contains(reason);
+        assertThat(restarts).hasValue(0);
+        assertThat(skep.type("status").out()).doesNotContain("drain");
+    }
+
+    private void write(String version, String setting) throws IOException {
+        StringBuilder topology = new StringBuilder("swarm {}\n");
+        for (String host : HOSTS) {
+            topology.append("""
+                    host "%s" {
+                      driver "simulated" {}
+                      engine {
+                        version = "%s"
+                        %s
+                      }
+                      swarm { role = "%s" }
+                    }
+                    """.formatted(host, version, setting, host.equals("a") ? "manager" : "worker"));
+        }
+        Files.writeString(folder.resolve("main.hcl"), topology);
+    }
+}
