@@ -1,6 +1,8 @@
 package io.skep.cli;
 
 import io.skep.cli.command.Surroundings;
+import io.skep.cli.show.ControlCharacters;
+import io.skep.cli.show.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +19,9 @@ final class CommandLines {
 
     CommandLines(Surroundings around) {
         this.around = around;
-        this.out = around.out();
-        this.err = around.err();
+        // picocli decides by itself whether to color its help.
+        this.out = EscapingWriter.unescaped(around.out());
+        this.err = EscapingWriter.unescaped(around.err());
     }
 
     /** Runs what was typed, in the normal spelling of {@link Arguments}, and answers the exit code's number. */
@@ -35,6 +38,8 @@ final class CommandLines {
             skep.usage(err);
             return ExitCode.FAILED.number();
         }
+        command.ifPresent(name -> TerraformEnvironment.warnings(name, around.environment())
+                .forEach(warning -> around.err().println("Warning: " + warning)));
         try {
             return skep.execute(arguments.toArray(String[]::new));
         } catch (Error fault) {
@@ -63,6 +68,7 @@ final class CommandLines {
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {
         CommandLine skep = new CommandLine(new Skep(around));
         subcommands.forEach(each -> skep.addSubcommand(each.name(), each.make().get()));
+        skep.getSubcommands().values().forEach(TerraformHabits::acceptDisplayFlags);
         return skep.setOverwrittenOptionsAllowed(true)
                 .setOut(out)
                 .setErr(err)
@@ -92,9 +98,11 @@ final class CommandLines {
     }
 
     private int unknown(String command) {
-        err.println("skep has no command \"" + command + "\"."
-                + ClosestWord.to(command, Subcommands.names())
-                        .map(word -> " Did you mean \"" + word + "\"?")
+        err.println("skep has no command \"" + ControlCharacters.escape(command) + "\"."
+                + TerraformHabits.forCommand(command)
+                        .or(() -> ClosestWord.to(command, Subcommands.names())
+                                .map(word -> "Did you mean \"" + word + "\"?"))
+                        .map(advice -> " " + advice)
                         .orElse(""));
         err.println("To see all commands: skep --help");
         err.flush();
@@ -104,8 +112,14 @@ final class CommandLines {
     private static int misunderstood(ParameterException problem) {
         CommandLine command = problem.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println(problem.getMessage());
-        UnmatchedArgumentException.printSuggestions(problem, err);
+        err.println(ControlCharacters.escape(String.valueOf(problem.getMessage())));
+        List<String> advice = problem instanceof UnmatchedArgumentException unmatched
+                ? TerraformHabits.forArguments(command.getCommandName(), unmatched.getUnmatched())
+                : List.of();
+        advice.forEach(err::println);
+        if (advice.isEmpty()) {
+            UnmatchedArgumentException.printSuggestions(problem, err);
+        }
         err.println("To see its options: " + command.getCommandSpec().qualifiedName() + " --help");
         err.flush();
         return ExitCode.FAILED.number();

@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import io.skep.cli.show.ControlCharacters;
+import io.skep.cli.show.EscapingWriter;
 import io.skep.plans.failure.Locked;
 import io.skep.plans.failure.StalePlan;
 import io.skep.plans.failure.Unfit;
@@ -16,7 +18,19 @@ import picocli.CommandLine.ParseResult;
 final class Failures implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult typed) {
-        return told(failure, command.getErr());
+        PrintWriter err = command.getErr();
+        int exit = told(failure, err);
+        boolean promisesNoChange = exit == ExitCode.FAILED.number() || exit == ExitCode.LOCKED.number();
+        if (!promisesNoChange
+                || !(command.getCommandSpec().root().userObject() instanceof Skep skep)
+                || !skep.hasChanged()) {
+            return exit;
+        }
+        err.println(
+                "This run had already made changes, and the state may be missing the last of them. Fix the error, then run `"
+                        + skep.typed() + " plan` to see what is left to do.");
+        err.flush();
+        return ExitCode.PARTIAL.number();
     }
 
     /** Tells of a failure and answers the exit code's number. */
@@ -25,7 +39,7 @@ final class Failures implements IExecutionExceptionHandler {
         if (exit == ExitCode.BUG) {
             return fault(failure, err);
         } else {
-            err.println("Error: " + messageOf(failure));
+            err.println("Error: " + ControlCharacters.escape(messageOf(failure)));
         }
         err.flush();
         return exit.number();
@@ -34,7 +48,7 @@ final class Failures implements IExecutionExceptionHandler {
     /** Tells of a fault of skep itself. */
     static int fault(Throwable failure, PrintWriter err) {
         err.println("This is a fault in skep " + Version.NUMBER + " itself. Please report it with these lines:");
-        failure.printStackTrace(err);
+        failure.printStackTrace(new EscapingWriter(err, () -> false));
         err.flush();
         return ExitCode.BUG.number();
     }

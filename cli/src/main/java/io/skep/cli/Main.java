@@ -48,7 +48,8 @@ public final class Main {
             return machine.getAsInt();
         }
         List<String> arguments = EnvironmentWords.with(Arguments.normalise(typed), around.environment());
-        return Shortcut.run(arguments, around).orElseGet(() -> new CommandLines(around).run(arguments));
+        Surroundings escaping = around.escaping(arguments.contains("--no-color"));
+        return Shortcut.run(arguments, escaping).orElseGet(() -> new CommandLines(escaping).run(arguments));
     }
 
     /** Answered before picocli is loaded: people and scripts ask this often. */

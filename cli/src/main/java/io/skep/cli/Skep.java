@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
         subcommandsRepeatable = false)
 public final class Skep {
     private final Surroundings around;
+    private volatile boolean changed;
 
     Skep(Surroundings around) {
         this.around = around;
@@ -119,6 +120,15 @@ public final class Skep {
     /** The word skep before any subcommand, however deep. */
     public static Skep of(CommandSpec command) {
         return (Skep) command.root().userObject();
+    }
+
+    /** Notes that this run has begun to change infrastructure or the state. */
+    public void markChanged() {
+        changed = true;
+    }
+
+    boolean hasChanged() {
+        return changed;
     }
 
     boolean helpAsked() {

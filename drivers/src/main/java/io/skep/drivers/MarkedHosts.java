@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Every host that bears the marks of a topology's name, whichever state it belongs to: for whoever looks for what is left over. Only drivers
@@ -44,10 +45,18 @@ public record MarkedHosts(List<Host> hosts, SortedMap<String, String> silent, So
 
     /** Asks the drivers, one after the other; changes nothing. */
     public static MarkedHosts of(Window window) throws InterruptedException {
+        return of(window, _ -> true);
+    }
+
+    /** Queries only the drivers whose names match. */
+    public static MarkedHosts of(Window window, Predicate<String> drivers) throws InterruptedException {
         List<Host> hosts = new ArrayList<>();
         TreeMap<String, String> silent = new TreeMap<>();
         TreeSet<String> closed = new TreeSet<>();
         for (Driver driver : Drivers.all()) {
+            if (!drivers.test(driver.name())) {
+                continue;
+            }
             List<String> unasked = new ArrayList<>();
             Site site = new Site(window.ownership(), window.folder(), window.ownFolder(), Entries.NONE, unasked::add);
             try {

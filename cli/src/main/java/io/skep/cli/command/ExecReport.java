@@ -10,7 +10,7 @@ interface ExecReport {
     /** One that fits the options. */
     static ExecReport of(Work work, ShownOptions shown) {
         Surroundings around = work.skep().around();
-        return shown.json() ? new ToProgram(around.out()) : new ToPerson(around.out(), around.err());
+        return shown.json() ? new ToProgram(around.out()) : new ToPerson(around.out(), around.err(), around.data());
     }
 
     /** A line that was printed on one of several hosts. */
@@ -29,16 +29,19 @@ interface ExecReport {
     void ended(String place, int exit);
 
     /** What is printed to standard error goes there, and so does what is only about it. */
-    record ToPerson(PrintWriter out, PrintWriter err) implements ExecReport {
+    record ToPerson(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReport {
 
         @Override
         public synchronized void line(String host, boolean toErr, String text) {
-            plain(host, toErr, host + " | " + text);
+            print(toErr ? err : out, host + " | " + text);
         }
 
         @Override
         public synchronized void plain(String host, boolean toErr, String text) {
-            PrintWriter where = toErr ? err : out;
+            print(toErr ? err : data, text);
+        }
+
+        private static void print(PrintWriter where, String text) {
             where.println(text);
             where.flush();
         }

@@ -97,7 +97,7 @@ public final class FmtCommand implements Callable<Integer> {
         if (diff) {
             printDifference(source.name(), source.text(), formatted.get());
         } else if (!check) {
-            skep.around().out().print(formatted.get());
+            skep.around().data().print(formatted.get());
         }
     }
 
@@ -136,7 +136,7 @@ public final class FmtCommand implements Callable<Integer> {
     }
 
     private void printDifference(String name, String before, String after) {
-        skep.around().out().print(UnifiedDiff.of(name, before, after, paint()));
+        skep.around().data().print(UnifiedDiff.of(name, before, after, paint()));
     }
 
     private Paint paint() {

@@ -2,10 +2,14 @@ package io.skep.cli.command;
 
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.state.store.Holding;
 import io.skep.plans.state.store.Leases;
+import io.skep.plans.state.store.ServerLock;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -27,24 +31,57 @@ public final class ForceUnlockCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Do not ask.")
     private boolean forced;
 
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
     @Override
     public Integer call() {
-        Leases leases = skep.store().leases();
-        if (!forced
-                && leases.holder().filter(held -> held.record().id().equals(id)).isPresent()) {
-            Holding held = leases.holder().orElseThrow();
-            String warning = leases.health(held) == Holding.Health.AT_WORK
+        Leases leases =
+                Keeping.here(skep, variables.given(skep.directory())).store().leases();
+        Optional<ServerLock> server = leases.serverLock();
+        if (server.filter(lock -> lock.id().equals(id)).isPresent()) {
+            return releaseServerLock(leases, server.get());
+        }
+        Optional<Holding> held =
+                leases.holder().filter(holding -> holding.record().id().equals(id));
+        if (held.isEmpty() && server.isPresent()) {
+            throw new UserError(
+                    "No lock has the ID " + id + ". The server holds a lock: " + server.get() + ". To release it, run: "
+                            + skep.typed() + " force-unlock " + server.get().id());
+        }
+        if (held.isPresent()) {
+            String warning = leases.health(held.get()) == Holding.Health.AT_WORK
                     ? " It was heard of a moment ago: if it is still at work, two runs will change the same hosts."
                     : "";
-            PlainQuestion question = PlainQuestion.yes(
-                    skep.around(), "The lock is held: " + held.record() + "." + warning + "\nShall skep break it?");
-            if (!question.agrees("skep force-unlock -force " + id)) {
-                skep.around().out().println("Nothing was done.");
+            if (!confirmed("The lock is held: " + held.get().record() + "." + warning)) {
                 return ExitCode.FAILED.number();
             }
         }
         Holding broken = leases.force(id);
         skep.around().out().println("Broke the lock that was held: " + broken.record() + ".");
         return ExitCode.SUCCESS.number();
+    }
+
+    private int releaseServerLock(Leases leases, ServerLock lock) {
+        if (!confirmed(
+                "The server holds a lock: " + lock + ". If that run is still writing, the state can be damaged.")) {
+            return ExitCode.FAILED.number();
+        }
+        leases.force(lock);
+        if (leases.serverLock().filter(lock::equals).isPresent()) {
+            throw new UserError("The server did not release its lock: " + lock + ". Remove the lock on the server.");
+        }
+        skep.around().out().println("Released the server's lock: " + lock + ".");
+        return ExitCode.SUCCESS.number();
+    }
+
+    private boolean confirmed(String situation) {
+        if (forced
+                || PlainQuestion.yes(skep.around(), situation + "\nShall skep break it?")
+                        .agrees("skep force-unlock -force " + id)) {
+            return true;
+        }
+        skep.around().out().println("Nothing was done.");
+        return false;
     }
 }

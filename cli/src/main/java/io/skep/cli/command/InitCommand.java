@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -92,6 +93,12 @@ public final class InitCommand implements Callable<Integer> {
             new InitExample(skep).run(example);
             return ExitCode.SUCCESS.number();
         }
+        if (namesNothing() && hasTopology()) {
+            skep.around()
+                    .out()
+                    .println("This directory has a topology, and skep needs no init. Run: " + skep.typed() + " plan");
+            return ExitCode.SUCCESS.number();
+        }
         if (!out.endsWith(".hcl")) {
             throw new UserError("A topology is written in *.hcl, not in " + out + ".");
         }
@@ -112,6 +119,17 @@ public final class InitCommand implements Callable<Integer> {
         files.write(out, new TopologyText(machines, first).of(out));
         tell(machines, first, remarks);
         return ExitCode.SUCCESS.number();
+    }
+
+    /** Returns whether this is Terraform's {@code init}, which pipelines run before every plan. */
+    private boolean namesNothing() {
+        return spec.commandLine().getParseResult().matchedArgs().stream().allMatch(ArgSpec::hidden);
+    }
+
+    private boolean hasTopology() {
+        return !Project.read(skep, skep.around().rooms().get(), List.of())
+                .files()
+                .isEmpty();
     }
 
     private List<Machine> machines(List<String> remarks) {

@@ -1,12 +1,12 @@
 package io.skep.cli.command;
 
-import io.skep.cli.Rooms;
 import io.skep.cli.Skep;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.state.seal.Sealing;
 import io.skep.plans.state.store.KeptStore;
 import io.skep.plans.state.store.StateKeys;
 import io.skep.plans.state.store.Stores;
+import io.skep.plans.state.store.remote.StoreType;
 import io.skep.plans.topology.EarlySettings;
 import io.skep.plans.topology.Given;
 import io.skep.plans.topology.StateSettings;
@@ -30,32 +30,36 @@ public record Keeping(Skep skep, Workspace workspace, StateSettings settings, Se
     }
 
     /** The same for another workspace. */
-    static Keeping in(Workspace workspace, Skep skep) {
-        return in(workspace, skep, List.of());
-    }
-
-    /** The same with variables given on the command line. */
     static Keeping in(Workspace workspace, Skep skep, List<Given> given) {
-        return with(skep, workspace, early(skep, workspace).of(skep.directory(), given));
+        return with(skep, workspace, settings(workspace, skep, given));
     }
 
-    /** As a saved plan says, which needs no topology. */
+    /** As a saved plan says, which needs no topology. Fails if the plan belongs to another workspace. */
     static Keeping of(Skep skep, Plan plan, List<Given> given) {
         Workspace workspace = skep.workspace();
-        return with(
-                skep, workspace, early(skep, workspace).of(skep.directory(), plan.sources(), plan.variables(), given));
+        StateSettings settings = early(skep, workspace).of(skep.directory(), plan.sources(), plan.variables(), given);
+        PlanWorkspace.check(plan, settings, skep.typed());
+        return with(skep, workspace, settings.name().declared() ? settings : settings.named(plan.topology()));
+    }
+
+    /** Returns where a workspace's state is stored, without reading any encryption key. */
+    static StateSettings settings(Workspace workspace, Skep skep, List<Given> given) {
+        return early(skep, workspace).of(skep.directory(), given);
+    }
+
+    /** Returns what a backend needs from the environment. */
+    static StoreType.Asked backendEnvironment(Skep skep) {
+        Map<String, String> environment = skep.around().environment();
+        Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
+        return Stores.around(environment, home, skep.around().pace());
     }
 
     /** The store. */
     public KeptStore store() {
-        Rooms rooms = skep.around().rooms().get();
-        Map<String, String> environment = skep.around().environment();
-        Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        return rooms.store(
-                settings,
-                workspace.folder(),
-                sealing,
-                Stores.around(environment, home, skep.around().pace()));
+        KeptStore store =
+                skep.around().rooms().get().store(settings, workspace.folder(), sealing, backendEnvironment(skep));
+        store.onChange(skep::markChanged);
+        return store;
     }
 
     /** The same with keys that were made already, unless this one has keys that those are not. */

@@ -3,20 +3,25 @@ package io.skep.cli.command;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.Json;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.state.LockRecord;
 import io.skep.plans.state.store.Holding;
 import io.skep.plans.state.store.Leases;
+import io.skep.plans.state.store.ServerLock;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows who holds the lock. Takes nothing and waits for nothing. */
+/** Shows who holds the lock. Does not wait for it. */
 @Command(
         name = "show",
         description = "Show who holds the lock on the state, since when, and whether that one is alive.")
@@ -28,16 +33,52 @@ public final class LockShowCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
     @Override
     public Integer call() {
         Skep skep = Skep.of(spec);
-        Leases leases = skep.store().leases();
+        Leases leases =
+                Keeping.here(skep, variables.given(skep.directory())).store().leases();
         Optional<Holding> holding = leases.holder();
-        String text = json
-                ? Json.text(document(holding, leases))
-                : holding.map(held -> text(held, leases)).orElse("Nobody holds the lock.");
-        skep.around().out().println(text);
+        Optional<ServerLock> server = serverLock(leases, skep);
+        if (json) {
+            Map<String, Object> document = document(holding, leases);
+            server.ifPresent(lock -> document.put(
+                    "server_lock",
+                    Json.object()
+                            .with("id", lock.id())
+                            .with("operation", lock.operation())
+                            .with("user", lock.user())
+                            .with("since", lock.since())));
+            skep.around().out().println(Json.text(document));
+        } else {
+            List<String> parts = Stream.concat(
+                            holding.map(held -> text(held, leases)).stream(),
+                            server.map(lock -> text(lock, skep)).stream())
+                    .toList();
+            skep.around().out().println(parts.isEmpty() ? "Nobody holds the lock." : String.join("\n\n", parts));
+        }
         return ExitCode.SUCCESS.number();
+    }
+
+    /** Querying the server's lock needs write access, which showing the lease does not. */
+    private static Optional<ServerLock> serverLock(Leases leases, Skep skep) {
+        try {
+            return leases.serverLock();
+        } catch (UserError refused) {
+            skep.around().err().println("Warning: Cannot check the server's own lock. " + refused.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static String text(ServerLock lock, Skep skep) {
+        return "The server holds a lock: " + lock + ".\n"
+                + (lock.holderIsDead()
+                        ? "That process has ended, so the next command on this machine releases it. To release it now, run: "
+                        : "No run can write until it is released. If that run has ended, run: ")
+                + skep.typed() + " force-unlock " + lock.id();
     }
 
     private static String text(Holding holding, Leases leases) {

@@ -99,7 +99,7 @@ public final class OrphansCommand implements Callable<Integer> {
             } else {
                 operating.say("\nOf the lineage " + lineage
                         + ": where another folder keeps its state, leave them alone."
-                        + (state.lineage().isEmpty()
+                        + (state.resources().isEmpty()
                                 ? "\nWhere that is lost, they are taken up again by: " + typed + " recover -lineage="
                                         + lineage
                                 : "")

@@ -68,7 +68,7 @@ public final class OutputCommand implements Callable<Integer> {
         }
         if (raw) {
             skep.around()
-                    .out()
+                    .data()
                     .print(Values.textOf(new Entries(new TreeMap<>()).with(wanted, value), wanted)
                             .orElseThrow(() ->
                                     new UserError("The output \"" + wanted + "\" is no text, number or truth value."

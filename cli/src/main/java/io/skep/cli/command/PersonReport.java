@@ -24,12 +24,14 @@ import java.util.SortedMap;
 final class PersonReport implements Report {
     private final Paint paint;
     private final View view;
+    private final boolean compactWarnings;
     private final Screen screen;
     private final Ticker ticker;
     private final PrintWriter err;
 
-    PersonReport(Surroundings around, Terminal terminal, View view) {
+    PersonReport(Surroundings around, Terminal terminal, View view, boolean compactWarnings) {
         this.view = view;
+        this.compactWarnings = compactWarnings;
         this.paint = terminal.paint();
         this.screen = terminal.screen(around.out(), around.pace()::now);
         this.ticker = Ticker.start(screen, terminal.period());
@@ -49,6 +51,9 @@ final class PersonReport implements Report {
                 screen.close();
                 err.println(text.render(each));
                 err.flush();
+            } else if (compactWarnings) {
+                screen.say(paint.bold(paint.yellow("Warning:")) + " " + each.summary()
+                        + each.subject().map(place -> " (" + place + ")").orElse(""));
             } else {
                 screen.say(text.render(each));
             }

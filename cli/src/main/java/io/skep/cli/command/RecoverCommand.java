@@ -1,6 +1,7 @@
 package io.skep.cli.command;
 
 import io.skep.cli.ExitCode;
+import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.RecoverStory;
 import io.skep.plans.apply.Recovery;
 import io.skep.plans.state.Lock;
@@ -52,7 +53,9 @@ public final class RecoverCommand implements Callable<Integer> {
             Recovery recovery = new RecoverStory(
                             work.setting(project.resolving(), work.report().screen()), work.list())
                     .tell(salvaged.state(), Optional.ofNullable(lineage), topology);
-            if (salvaged.state().isEmpty()) {
+            if (salvaged.state()
+                    .filter(state -> state.lineage().equals(recovery.state().lineage()))
+                    .isEmpty()) {
                 // The only lineage that is found may be that of a living neighbour.
                 OtherWorkspaces.of(options.skep(), options.given())
                         .refuseKept(recovery.state().lineage(), options.skep().typed());
@@ -73,7 +76,13 @@ public final class RecoverCommand implements Callable<Integer> {
         recovery.adopted().forEach(address -> say("Found and adopted: " + address));
         recovery.explained().forEach(this::say);
         int resources = recovery.state().resources().size();
-        if (salvaged.whole() && recovery.adopted().isEmpty()) {
+        if (salvaged.whole() && recovery.adopted().isEmpty() && recovery.state().neverApplied()) {
+            say(
+                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label "
+                            + Ownership.LINEAGE_LABEL + " of something that skep created, and run: "
+                            + options.skep().typed() + " recover -lineage=LINEAGE");
+            return ExitCode.SUCCESS;
+        } else if (salvaged.whole() && recovery.adopted().isEmpty()) {
             say(
                     "The state is whole, and nothing of ours was found that it does not record. There is nothing to recover.");
             return ExitCode.SUCCESS;

@@ -12,6 +12,9 @@ final class ShownOptions {
     @Option(names = "--no-color", description = "Print no colours. NO_COLOR in the environment does the same.")
     private boolean noColour;
 
+    @Option(names = "--compact-warnings", description = "Show only the summary and the location of each warning.")
+    private boolean compactWarnings;
+
     @Option(
             names = "--input",
             arity = "0..1",
@@ -34,6 +37,10 @@ final class ShownOptions {
 
     boolean noColour() {
         return noColour;
+    }
+
+    boolean compactWarnings() {
+        return compactWarnings;
     }
 
     boolean mayAsk() {

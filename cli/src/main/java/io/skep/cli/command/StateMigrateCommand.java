@@ -5,6 +5,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
 import io.skep.plans.state.store.KeptStore;
+import io.skep.plans.state.store.Stores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Mixin;
         name = "migrate",
         description = "Move the state from .skep to the place that the topology names in skep { state { ... } }.")
 public final class StateMigrateCommand implements Callable<Integer> {
+
     @Mixin
     private final StoreOptions options = new StoreOptions();
 
@@ -27,6 +29,10 @@ public final class StateMigrateCommand implements Callable<Integer> {
         if (there.settings().place().isEmpty()) {
             throw new UserError("The topology names no place for its state, so it stays in .skep. A place is named like"
                     + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
+        }
+        if (Stores.keyedByDirectory(there.settings())) {
+            declareName(there);
+            return ExitCode.SUCCESS.number();
         }
         KeptStore from = there.onThisMachine().readingPlain().store();
         KeptStore to = there.store();
@@ -45,6 +51,15 @@ public final class StateMigrateCommand implements Callable<Integer> {
         }
         setAside(there.skep().ownFolder());
         return ExitCode.SUCCESS.number();
+    }
+
+    /** The state stays under its key. Once the topology declares that name, every checkout finds it. */
+    private void declareName(Keeping there) {
+        String place = there.store().place();
+        String name = there.settings().name().text();
+        String file = NameDeclaration.add(there.skep().directory(), name);
+        options.say("Added name = \"" + name + "\" to the skep block in " + file
+                + ". Commit it, and every checkout finds the state in " + place + ".");
     }
 
     private static void setAside(Path ownFolder) {

@@ -4,7 +4,12 @@ import io.skep.cli.ExitCode;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
 import io.skep.plans.state.store.KeptStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,6 +37,29 @@ public final class StateRekeyCommand implements Callable<Integer> {
                             : "No key is configured: the state and its generations are now in clear. Its serial is "
                                     + next.serial() + ".");
         }
+        if (keeping.sealing().seals()) {
+            reportOtherCopies(keeping);
+        }
         return ExitCode.SUCCESS.number();
+    }
+
+    /** Names what is still readable without the new key. */
+    private void reportOtherCopies(Keeping keeping) {
+        Path directory = keeping.workspace().folder();
+        if (Files.isDirectory(directory)) {
+            try (Stream<Path> files = Files.walk(directory, 2)) {
+                files.filter(file ->
+                                directory.relativize(file).toString().matches("state-migrated|(state/)?format-1\\..*"))
+                        .sorted()
+                        .forEach(file -> options.say(
+                                "Warning: The backup " + keeping.skep().seenFromShell(file)
+                                        + " was not rewritten. Delete it if you no longer need it."));
+            } catch (IOException failed) {
+                throw new UncheckedIOException("Cannot read the directory " + directory, failed);
+            }
+        }
+        if (keeping.settings().place().isPresent()) {
+            options.say("If the backend keeps backups or old versions, those are unchanged. Delete them there.");
+        }
     }
 }

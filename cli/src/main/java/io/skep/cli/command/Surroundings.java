@@ -1,11 +1,14 @@
 package io.skep.cli.command;
 
 import io.skep.cli.Rooms;
+import io.skep.cli.show.EscapingWriter;
+import io.skep.cli.show.Paint;
 import io.skep.cli.show.Terminal;
 import io.skep.plans.apply.Pace;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -28,5 +31,23 @@ public record Surroundings(
     /** Those of this process. */
     public static Surroundings ours(PrintWriter out, PrintWriter err) {
         return new Surroundings(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), Rooms::real);
+    }
+
+    /** Returns these surroundings with writers that escape control characters. */
+    public Surroundings escaping(boolean noColor) {
+        BooleanSupplier colored = () -> terminal.apply(noColor).paint() == Paint.COLOURED;
+        return new Surroundings(
+                in,
+                new EscapingWriter(out, colored),
+                new EscapingWriter(err, colored),
+                environment,
+                terminal,
+                pace,
+                rooms);
+    }
+
+    /** Returns standard output for data, such as a file's content. It is exact in a pipe or a file, and escaped on a terminal. */
+    PrintWriter data() {
+        return terminal.apply(false).writes() ? out : EscapingWriter.unescaped(out);
     }
 }

@@ -8,6 +8,7 @@ import io.skep.cli.price.FleetCost;
 import io.skep.cli.price.PriceFile;
 import io.skep.cli.price.PriceList;
 import io.skep.cli.show.PlanJson;
+import io.skep.plans.apply.Event;
 import io.skep.plans.apply.Listener;
 import io.skep.plans.apply.Resolving;
 import io.skep.plans.apply.Setting;
@@ -60,7 +61,11 @@ final class Work implements AutoCloseable {
         Surroundings around = skep.around();
         try (Report report = shown.json()
                         ? new ProgramReport(around)
-                        : new PersonReport(around, around.terminal().apply(shown.noColour()), shown.view());
+                        : new PersonReport(
+                                around,
+                                around.terminal().apply(shown.noColour()),
+                                shown.view(),
+                                shown.compactWarnings());
                 Work work = new Work(skep, options, report)) {
             try {
                 work.prices = options.prices().map(file -> PriceFile.read(skep.directory(), file));
@@ -126,7 +131,23 @@ final class Work implements AutoCloseable {
     ExitCode withTopology(TopologyAct act) throws InterruptedException {
         Project project = project();
         Optional<Topology> topology = project.topology();
-        return topology.isPresent() ? act.on(topology.get(), project) : ExitCode.FAILED;
+        return topology.isPresent()
+                ? act.on(PlanWorkspace.recordIn(named(topology.get()), skep.workspace()), project)
+                : ExitCode.FAILED;
+    }
+
+    /** A topology without a declared name keeps the name that its resources were created under, whatever its directory is called now. */
+    private Topology named(Topology topology) {
+        if (keeping().settings().name().declared()) {
+            return topology;
+        }
+        return keeping()
+                .store()
+                .salvage()
+                .state()
+                .filter(state -> !state.resources().isEmpty())
+                .map(state -> topology.named(state.topology()))
+                .orElse(topology);
     }
 
     /** Where the state is kept, and with which keys. */
@@ -164,7 +185,12 @@ final class Work implements AutoCloseable {
                 rooms.logins(skep.around().environment()),
                 name -> Optional.ofNullable(skep.environment().get(name)),
                 resolving,
-                listener,
+                event -> {
+                    if (event instanceof Event.StepStarted) {
+                        skep.markChanged();
+                    }
+                    listener.on(event);
+                },
                 skep.around().pace(),
                 () -> UUID.randomUUID().toString(),
                 options.parallelism(),
@@ -194,6 +220,13 @@ final class Work implements AutoCloseable {
         setting.store().remarks().forEach(remark -> report.advice("Warning: " + remark));
         if (planning.plan().isEmpty()) {
             report.diagnostics(planning.diagnostics().list(), project.sources());
+        }
+        if (asked.mode() == PlanOptions.Mode.DESTROY
+                && planning.plan()
+                        .filter(plan -> plan.serial() == 0 && plan.empty())
+                        .isPresent()) {
+            new UnrecordedResources(setting, topology, skep.typed())
+                    .check(planning.plan().orElseThrow(), report);
         }
         return planning.plan().filter(plan -> keepsPolicies(plan, project));
     }

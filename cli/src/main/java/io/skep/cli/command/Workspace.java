@@ -50,11 +50,11 @@ public record Workspace(String name, Path own) {
         return name.equals(DEFAULT) ? own : all().resolve(name);
     }
 
-    boolean exists() {
-        return name.equals(DEFAULT) || Files.isDirectory(folder());
+    boolean isDefault() {
+        return name.equals(DEFAULT);
     }
 
-    /** All there are, in order. */
+    /** Returns the workspaces that have a directory in this checkout, in order. */
     SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>();
         names.add(DEFAULT);
@@ -87,7 +87,9 @@ public record Workspace(String name, Path own) {
     /** Removes its folder with all that is in it. */
     void delete() {
         try {
-            LocalFolder.remove(folder());
+            if (Files.exists(folder())) {
+                LocalFolder.remove(folder());
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot delete the workspace " + name, failed);
         }

@@ -3,8 +3,12 @@ package io.skep.cli.command;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.state.store.KeptStore;
+import io.skep.plans.topology.Given;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,71 +34,106 @@ public final class WorkspaceCommand implements Callable<Integer> {
     }
 
     @Command(name = "list", description = "List the workspaces; a star marks the one in use.")
-    int list() {
+    int list(@Mixin VariableOptions variables) {
         Workspace current = current();
-        current.names().forEach(name -> say((name.equals(current.name()) ? "* " : "  ") + name));
+        workspaces(variables).names().forEach(name -> say((name.equals(current.name()) ? "* " : "  ") + name));
         return ExitCode.SUCCESS.number();
     }
 
     @Command(name = "new", description = "Make a workspace and use it from now on.")
-    int make(@Parameters(paramLabel = "NAME", description = "Its name.") String name) {
+    int make(
+            @Parameters(paramLabel = "NAME", description = "Its name.") String name, @Mixin VariableOptions variables) {
         Workspace made = named(name);
-        if (made.exists()) {
+        Workspaces workspaces = workspaces(variables);
+        if (workspaces.exists(made)) {
             throw new UserError("There is a workspace \"" + name + "\" already. To use it: " + typed("select " + name));
         }
-        use(made);
+        use(made, workspaces);
         return ExitCode.SUCCESS.number();
     }
 
     @Command(name = "select", description = "Use another workspace from now on.")
     int select(
             @Parameters(paramLabel = "NAME", description = "Its name.") String name,
-            @Option(names = "--or-create", description = "Make it where it is not there.") boolean orCreate) {
+            @Option(names = "--or-create", description = "Make it where it is not there.") boolean orCreate,
+            @Mixin VariableOptions variables) {
         Workspace wanted = named(name);
-        if (!wanted.exists() && !orCreate) {
+        Workspaces workspaces = wanted.isDefault() ? Workspaces.local(Skep.of(spec)) : workspaces(variables);
+        if (!orCreate && !workspaces.exists(wanted)) {
             throw new UserError("There is no workspace \"" + name + "\". To make it: " + typed("new " + name));
         }
-        use(wanted);
+        use(wanted, workspaces);
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "delete", description = "Delete a workspace in which nothing is recorded any more.")
+    @Command(name = "delete", description = "Delete an empty workspace and its state.")
     int delete(
             @Parameters(paramLabel = "NAME", description = "Its name.") String name,
-            @Option(names = "--force", description = "Even where something is recorded: it is then left behind.")
-                    boolean force) {
+            @Option(
+                            names = "--force",
+                            description = "Delete it even if it has resources. They keep running, unmanaged.")
+                    boolean force,
+            @Mixin LockOptions lock,
+            @Mixin VariableOptions variables)
+            throws InterruptedException {
         Skep skep = Skep.of(spec);
         Workspace gone = named(name);
-        if (gone.name().equals(Workspace.DEFAULT)) {
+        if (gone.isDefault()) {
             throw new UserError("The workspace \"default\" cannot be deleted.");
         }
-        if (!gone.exists()) {
+        List<Given> given = variables.given(skep.directory());
+        Workspaces workspaces = Workspaces.of(skep, given);
+        if (!workspaces.exists(gone)) {
             throw new UserError("There is no workspace \"" + name + "\".");
         }
         if (gone.name().equals(current().name())) {
             throw new UserError("The workspace \"" + name + "\" is in use. First: " + typed("select default"));
         }
-        int recorded = Keeping.in(gone, skep)
-                .store()
-                .load()
-                .map(state -> state.resources().size())
-                .orElse(0);
-        if (recorded > 0 && !force) {
-            throw new UserError("The workspace \"" + name + "\" still records " + recorded
-                    + " resources. Destroy them first (SKEP_WORKSPACE=" + name + " " + skep.typed()
-                    + " destroy), or leave them behind with -force.");
+        KeptStore store = Keeping.in(gone, skep, given).store();
+        Runnable check = force ? () -> {} : () -> requireEmpty(store, name);
+        if (lock.takesLock()) {
+            store.delete("workspace delete", lock.patience(), check);
+        } else {
+            check.run();
+            store.deleteWithoutLock();
         }
-        gone.delete();
+        workspaces.remove(gone);
         say("Deleted the workspace \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }
 
-    private void use(Workspace wanted) {
+    private void requireEmpty(KeptStore store, String name) {
+        int recorded = store.load().map(state -> state.resources().size()).orElse(0);
+        if (recorded > 0) {
+            throw new UserError("The workspace \"" + name + "\" still records " + recorded
+                    + " resources. Destroy them first (SKEP_WORKSPACE=" + name + " "
+                    + Skep.of(spec).typed()
+                    + " destroy), or leave them behind with -force.");
+        }
+    }
+
+    /** Scripts select a workspace before they supply the variables or credentials that the backend needs. */
+    private Workspaces workspaces(VariableOptions variables) {
+        Skep skep = Skep.of(spec);
+        List<Given> given = variables.given(skep.directory());
+        try {
+            return Workspaces.of(skep, given);
+        } catch (UserError incomplete) {
+            skep.around()
+                    .err()
+                    .println("Warning: Using only the workspaces of this checkout, not those in the backend. "
+                            + incomplete.getMessage());
+            return Workspaces.local(skep);
+        }
+    }
+
+    private void use(Workspace wanted, Workspaces workspaces) {
         String fixed = Skep.of(spec).around().environment().getOrDefault(Workspace.VARIABLE, "");
         if (!fixed.isEmpty()) {
             throw new UserError(Workspace.VARIABLE + "=" + fixed
                     + " in the environment decides on the workspace. Unset it to select another.");
         }
+        workspaces.register(wanted);
         wanted.select();
         say("Now in the workspace \"" + wanted.name() + "\".");
     }

@@ -1,5 +1,7 @@
 package io.skep.cli.copy;
 
+import io.skep.cli.show.ControlCharacters;
+import io.skep.cli.show.EscapingWriter;
 import io.skep.cli.show.Terminal;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -22,13 +24,13 @@ public final class CopyReport {
     private Instant told = Instant.EPOCH;
 
     public CopyReport(PrintWriter out, Terminal terminal, InstantSource clock) {
-        this.out = out;
+        this.out = EscapingWriter.unescaped(out);
         this.moving = terminal.writes();
         this.clock = clock;
     }
 
     void begins(Place from, Place to, long bytes) {
-        what = from + " -> " + to;
+        what = ControlCharacters.escape(from + " -> " + to);
         size = bytes;
         begun = clock.instant();
         told = begun;

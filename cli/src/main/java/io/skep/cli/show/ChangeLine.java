@@ -21,8 +21,9 @@ final class ChangeLine {
 
     String of(Change change) {
         String sign = " ".repeat(Math.max(0, 3 - change.sign().length())) + paint.sign(change.sign());
-        String note = String.join("; ", notes(change));
-        return sign + " " + change.address() + (note.isEmpty() ? "" : paint.faint("  (" + note + ")"));
+        String note = ControlCharacters.escapeName(String.join("; ", notes(change)));
+        return sign + " " + ControlCharacters.escapeName(change.address())
+                + (note.isEmpty() ? "" : paint.faint("  (" + note + ")"));
     }
 
     private List<String> notes(Change change) {

@@ -86,11 +86,15 @@ final class ChangeText {
     private void origin(Change change) {
         Address from = terms.moves().get(change.address());
         if (from != null) {
-            out.append("  # (moved from ").append(from).append(")\n");
+            out.append("  # (moved from ")
+                    .append(ControlCharacters.escapeName(from))
+                    .append(")\n");
         }
         String id = terms.imported().get(change.address());
         if (id != null) {
-            out.append("  # (imported from \"").append(id).append("\")\n");
+            out.append("  # (imported from \"")
+                    .append(ControlCharacters.escapeName(id))
+                    .append("\")\n");
         }
     }
 
@@ -98,9 +102,9 @@ final class ChangeText {
     private void untouched(Change change) {
         Address from = terms.moves().get(change.address());
         if (from != null) {
-            out.append(paint.bold("  # " + from))
+            out.append(paint.bold("  # " + ControlCharacters.escapeName(from)))
                     .append(" has moved to ")
-                    .append(paint.bold(change.address().toString()));
+                    .append(paint.bold(ControlCharacters.escapeName(change.address())));
             out.append("\n\n");
         } else {
             head(change, "will be imported", "");
@@ -110,12 +114,12 @@ final class ChangeText {
     }
 
     private void head(Change change, String fate, String reason) {
-        out.append(paint.bold("  # " + change.address()))
+        out.append(paint.bold("  # " + ControlCharacters.escapeName(change.address())))
                 .append(' ')
                 .append(fate)
                 .append('\n');
         if (!reason.isEmpty()) {
-            out.append("  # (because ").append(reason).append(")\n");
+            out.append("  # (because ").append(ControlCharacters.escape(reason)).append(")\n");
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.cli.show;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lines whose words stand below each other, with a head. */
 final class Columns {
@@ -14,7 +15,7 @@ final class Columns {
     }
 
     Columns row(String... words) {
-        rows.add(List.of(words));
+        rows.add(Stream.of(words).map(ControlCharacters::escape).toList());
         return this;
     }
 

@@ -29,7 +29,7 @@ public final class LiveScreen implements Screen {
     private boolean closed;
 
     public LiveScreen(PrintWriter out, Paint paint, InstantSource clock) {
-        this.out = out;
+        this.out = EscapingWriter.unescaped(out);
         this.paint = paint;
         this.clock = clock;
         this.text = new StepText(paint);
@@ -71,18 +71,24 @@ public final class LiveScreen implements Screen {
             frame.append("\u001b[").append(rows).append('A').append(CLEAR_BELOW);
         }
         if (closed || !above.isEmpty() || !running.acts().isEmpty()) {
-            running.lookedLine(now).ifPresent(line -> frame.append(line).append('\n'));
+            running.lookedLine(now)
+                    .ifPresent(line -> frame.append(escaped(line)).append('\n'));
         }
         if (!above.isEmpty()) {
-            frame.append(above.stripTrailing()).append('\n');
+            frame.append(escaped(above.stripTrailing())).append('\n');
         }
         List<String> live = closed ? List.of() : live(now);
-        live.forEach(line -> frame.append(NO_WRAP).append(line).append(WRAP).append('\n'));
+        live.forEach(
+                line -> frame.append(NO_WRAP).append(escaped(line)).append(WRAP).append('\n'));
         rows = live.size();
         if (!frame.isEmpty()) {
             out.print(frame);
             out.flush();
         }
+    }
+
+    private String escaped(String text) {
+        return ControlCharacters.escape(text, () -> paint == Paint.COLOURED);
     }
 
     private List<String> live(Instant now) {
@@ -102,6 +108,7 @@ public final class LiveScreen implements Screen {
     private String row(Running.Act act, Instant now) {
         String seconds = Elapsed.soFar(Duration.between(act.since(), now));
         String said = act.said().isEmpty() ? "" : "  " + paint.faint(act.said());
-        return paint.bold(act.step().address() + ":") + " " + act.step().title() + "  " + seconds + said;
+        return paint.bold(ControlCharacters.escapeName(act.step().address()) + ":") + " "
+                + act.step().title() + "  " + seconds + said;
     }
 }

@@ -23,8 +23,13 @@ final class RowText {
         for (Row row : rows) {
             switch (row) {
                 case Row.Leaf(String sign, String name, String text, boolean replaces) ->
-                    line(column, sign, name, width, coloured(text) + note(replaces) + comma(name));
-                case Row.Line(String sign, String text) -> line(column, sign, text);
+                    line(
+                            column,
+                            sign,
+                            name,
+                            width,
+                            coloured(ControlCharacters.escape(text)) + note(replaces) + comma(name));
+                case Row.Line(String sign, String text) -> line(column, sign, ControlCharacters.escape(text));
                 case Row.Hidden(int count, String what) ->
                     line(
                             column,
@@ -51,7 +56,9 @@ final class RowText {
             out.repeat(' ', column).append(paint.sign(sign)).append(' ');
         }
         if (!name.isEmpty()) {
-            out.append(name).repeat(' ', width - name.length()).append(" = ");
+            out.append(ControlCharacters.escape(name))
+                    .repeat(' ', width - name.length())
+                    .append(" = ");
         }
         out.append(text);
         while (out.length() > start && Character.isWhitespace(out.charAt(out.length() - 1))) {

@@ -20,7 +20,8 @@ public final class StateText {
     public static String of(Recorded recorded, Paint paint) {
         StringBuilder out = new StringBuilder();
         String unfinished = recorded.pending() ? " (a change was begun and not finished)" : "";
-        out.append(paint.bold("# " + recorded.address() + unfinished)).append('\n');
+        out.append(paint.bold("# " + ControlCharacters.escapeName(recorded.address()) + unfinished))
+                .append('\n');
         out.append(recorded.address().kind())
                 .append(" \"")
                 .append(recorded.address().name())

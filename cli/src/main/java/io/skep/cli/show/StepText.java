@@ -48,6 +48,6 @@ final class StepText {
     }
 
     private String subject(io.skep.plans.apply.Step step) {
-        return paint.bold(step.address() + ":") + " ";
+        return paint.bold(ControlCharacters.escapeName(step.address()) + ":") + " ";
     }
 }

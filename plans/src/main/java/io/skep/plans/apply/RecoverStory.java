@@ -56,7 +56,8 @@ public final class RecoverStory {
         Ownership marks = new Ownership(
                 topology.name(), lineage.or(() -> salvaged.map(State::lineage)).orElse(""));
         List<Owned> listed = listed(new Sight(setting, marks, new Facts(), new TreeMap<>()), false);
-        State known = salvaged.orElseGet(() -> empty(topology, lineage.orElseGet(() -> onlyLineage(listed))));
+        State known = salvaged.filter(state -> !standsInForLost(state, lineage, listed))
+                .orElseGet(() -> empty(topology, lineage.orElseGet(() -> onlyLineage(listed))));
         State withListed = adopting(listed, known);
         Looked looked = new Looker(setting).look(withListed, topology.resources(), topology.name());
         Sight sight = new Sight(setting, Ownership.of(withListed, topology.name()), looked.facts(), looked.seen());
@@ -64,6 +65,16 @@ public final class RecoverStory {
         State all = adopting(listed(sight, true), withWanted);
         known.resources().keySet().forEach(address -> explain(address, sight(looked, address)));
         return new Recovery(all, adopted, explained);
+    }
+
+    /** A plan that finds no state creates an empty one, whose new lineage matches nothing that exists. */
+    private static boolean standsInForLost(State state, Optional<String> lineage, List<Owned> listed) {
+        if (lineage.isPresent()) {
+            return state.resources().isEmpty() && !lineage.get().equals(state.lineage());
+        }
+        return state.neverApplied()
+                && !listed.isEmpty()
+                && listed.stream().noneMatch(owned -> owned.owner().lineage().equals(state.lineage()));
     }
 
     private static State empty(Topology topology, String lineage) {

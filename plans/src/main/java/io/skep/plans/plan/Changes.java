@@ -130,7 +130,9 @@ final class Changes {
                                         "Something else bears this name",
                                         address + " (" + resource.place() + ") is there already and is not ours: " + why
                                                 + ".")
-                                .withHint("Give it another name in the topology, or remove the other one by hand."));
+                                .withHint(
+                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to"
+                                                + " restore the state. Otherwise, give it another name in the topology or remove the other one."));
                 yield new Change.NoOp(address);
             }
         };

@@ -46,4 +46,9 @@ public record State(
         fewer.remove(address);
         return new State(lineage, serial, topology, fewer, outputs);
     }
+
+    /** Returns whether nothing was ever applied: the first plan creates such a state, also in place of one that was lost. */
+    public boolean neverApplied() {
+        return serial == 0 && resources.isEmpty();
+    }
 }

@@ -34,7 +34,7 @@ public final class EarlySettings {
     /** Those of a folder; the usual ones where it holds no topology. Settings that are wrong are a {@link UserError}. */
     public StateSettings of(Path folder, Collection<Given> given) {
         if (!Files.isDirectory(folder)) {
-            return StateSettings.usual(nameOf(folder), workspace());
+            return unnamed(folder);
         }
         Diagnostics toldLater = new Diagnostics();
         TopologyFiles files = new TopologyFiles(new ArrayList<>(), toldLater);
@@ -58,7 +58,7 @@ public final class EarlySettings {
             Collection<Given> given,
             boolean withFolder) {
         if (documents.stream().noneMatch(each -> each.text().contains("skep"))) {
-            return StateSettings.usual(nameOf(folder), workspace());
+            return unnamed(folder);
         }
         Diagnostics toldLater = new Diagnostics();
         DocumentReader reader = new DocumentReader(TopologyShapes.of(types), toldLater);
@@ -81,11 +81,12 @@ public final class EarlySettings {
         Diagnostics problems = new Diagnostics();
         Evaluation evaluation = new Evaluation(new Evaluator(Functions.in(folder)), problems);
         Variables variables = new Variables(declarations.variables(), settings, ModulePlace.TOP, evaluation);
-        String name = new TopologyName(
+        StateSettings.Name name = new TopologyName(
                         declarations.settings(), new Evaluation(new Evaluator(Functions.in(folder)), toldLater))
-                .of(folder, workspace());
+                .of(folder);
         StateSettings read = new StateBlock(evaluation, Scope.of(Map.of("var", variables.root())))
-                .read(declarations.settings(), name, workspace());
+                .read(declarations.settings(), name.text(), workspace())
+                .named(name);
         problems.list().stream().findFirst().ifPresent(EarlySettings::refuse);
         return read;
     }
@@ -94,8 +95,9 @@ public final class EarlySettings {
         return environment.getOrDefault("SKEP_WORKSPACE", TopologyName.DEFAULT);
     }
 
-    private static String nameOf(Path folder) {
-        return TopologyName.fromFolder(folder);
+    private StateSettings unnamed(Path folder) {
+        String name = TopologyName.fromFolder(folder);
+        return StateSettings.usual(name, workspace()).named(new StateSettings.Name(name, false));
     }
 
     private static void refuse(Diagnostic problem) {

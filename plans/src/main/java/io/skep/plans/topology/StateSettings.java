@@ -12,8 +12,45 @@ import java.util.TreeMap;
  * @param topology the topology's name, in a workspace with its name behind
  * @param workspace the workspace's name
  * @param place where the state is kept; empty for a folder of this machine
+ * @param name the topology's name without a workspace's suffix
  */
-public record StateSettings(String topology, String workspace, Optional<Place> place, Encryption encryption) {
+public record StateSettings(
+        String topology, String workspace, Optional<Place> place, Encryption encryption, Name name) {
+
+    /** Creates the settings of a topology that declares its name. */
+    public StateSettings(String topology, String workspace, Optional<Place> place, Encryption encryption) {
+        this(topology, workspace, place, encryption, new Name(withoutSuffix(topology, workspace), true));
+    }
+
+    /**
+     * A topology's name.
+     *
+     * @param declared false if the topology has no {@code skep { name }}, so that the name is its directory's
+     */
+    public record Name(String text, boolean declared) {}
+
+    /** Returns these settings for a topology with the given name. */
+    public StateSettings named(Name other) {
+        return new StateSettings(
+                TopologyName.inWorkspace(other.text(), workspace), workspace, place, encryption, other);
+    }
+
+    /** Returns these settings for a topology whose full name, with the workspace's suffix, is known from a saved plan. */
+    public StateSettings named(String fullName) {
+        return new StateSettings(fullName, workspace, place, encryption);
+    }
+
+    /** Returns the settings of the same topology in another workspace. */
+    public StateSettings inWorkspace(String other) {
+        return new StateSettings(TopologyName.inWorkspace(name.text(), other), other, place, encryption, name);
+    }
+
+    private static String withoutSuffix(String topology, String workspace) {
+        String suffix = "-" + workspace;
+        return !workspace.equals(TopologyName.DEFAULT) && topology.endsWith(suffix)
+                ? topology.substring(0, topology.length() - suffix.length())
+                : topology;
+    }
 
     /** Those of a topology that says nothing of its state. */
     public static StateSettings usual(String topology, String workspace) {

@@ -44,4 +44,9 @@ public record Topology(
     public Topology with(Directions others) {
         return new Topology(name, resources, outputs, sources, variables, digest, others);
     }
+
+    /** Returns the same topology under another name. */
+    public Topology named(String other) {
+        return new Topology(other, resources, outputs, sources, variables, digest, directions);
+    }
 }

@@ -27,11 +27,16 @@ final class TopologyName {
 
     /** The written name, else the folder's; in a workspace other than the usual one with its name behind. */
     String of(Path folder, String workspace) {
-        String name = of(folder);
+        return inWorkspace(of(folder).text(), workspace);
+    }
+
+    /** Appends the suffix of a workspace other than the default one. */
+    static String inWorkspace(String name, String workspace) {
         return workspace.equals(DEFAULT) ? name : shortened(name, 62 - workspace.length()) + "-" + workspace;
     }
 
-    private String of(Path folder) {
+    /** Returns the declared name, or else the directory's. */
+    StateSettings.Name of(Path folder) {
         settings.forEach(block -> AllowedNames.check(block, Set.of("name"), Set.of("state"), evaluation));
         Optional<String> written = settings.stream()
                 .flatMap(block -> block.body().attribute("name").stream())
@@ -47,7 +52,7 @@ final class TopologyName {
                         yield Optional.empty();
                     }
                 });
-        return written.orElseGet(() -> fromFolder(folder));
+        return new StateSettings.Name(written.orElseGet(() -> fromFolder(folder)), written.isPresent());
     }
 
     /** The name of a topology that has none. */

@@ -21,7 +21,7 @@ final class HeldLock implements Lock, Fence {
     private final Pace pace;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread heart;
-    private volatile Optional<UncheckedIOException> unheard = Optional.empty();
+    private volatile Optional<RuntimeException> unheard = Optional.empty();
 
     HeldLock(Shelf shelf, LockRecord record, Shelf.Gate gate, Pace pace) {
         this.shelf = shelf;
@@ -63,17 +63,26 @@ final class HeldLock implements Lock, Fence {
         try {
             shelf.put(Names.BEAT.of(record.token()), pace.now().toString().getBytes(StandardCharsets.UTF_8));
             unheard = Optional.empty();
-        } catch (UncheckedIOException failed) {
+        } catch (UncheckedIOException | Locked failed) {
             unheard = Optional.of(failed);
         }
     }
 
     @Override
     public void close() {
+        end(() -> shelf.claim(Names.FREE.of(record.token()), new byte[0]));
+    }
+
+    /** Ends the lock by removing it together with everything else on the shelf. */
+    void closeAndClear() {
+        end(shelf::clear);
+    }
+
+    private void end(Runnable release) {
         ended.countDown();
         try (gate) {
             heart.join();
-            shelf.claim(Names.FREE.of(record.token()), new byte[0]);
+            release.run();
         } catch (InterruptedException _) {
             // The gate opens all the same, and this process no longer counts as a holder once it ends.
             Thread.currentThread().interrupt();

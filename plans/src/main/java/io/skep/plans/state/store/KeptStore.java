@@ -32,6 +32,7 @@ public class KeptStore implements StateStore {
     private final Leases leases;
     private Optional<HeldLock> held = Optional.empty();
     private List<String> remarks = List.of();
+    private Runnable changeListener = () -> {};
 
     /**
      * A store.
@@ -56,7 +57,7 @@ public class KeptStore implements StateStore {
     }
 
     @Override
-    public final List<String> remarks() {
+    public List<String> remarks() {
         return remarks;
     }
 
@@ -105,6 +106,7 @@ public class KeptStore implements StateStore {
         KeptJournal journal = new KeptJournal(
                 serial, texts.journal(state.lineage()).writer(serial), appender, fence(), this::snapshot);
         journal.append(List.of(opened(state.lineage(), topology, plan)));
+        changeListener.run();
         return journal;
     }
 
@@ -128,13 +130,42 @@ public class KeptStore implements StateStore {
     }
 
     @Override
-    public final Lock lock(String operation, Duration patience) throws InterruptedException {
+    public Lock lock(String operation, Duration patience) throws InterruptedException {
         HeldLock taken = leases.take(operation, patience);
         held = Optional.of(taken);
         return () -> {
             held = Optional.empty();
             taken.close();
         };
+    }
+
+    /** Registers what to call when this store gets a new serial. From then on, a failure no longer means that nothing changed. */
+    public final void onChange(Runnable listener) {
+        changeListener = listener;
+    }
+
+    /**
+     * Deletes the state with its generations and locks. Fails with {@link Locked} while another run uses it.
+     *
+     * @param check runs under the lock, and prevents the deletion by throwing
+     */
+    public final void delete(String operation, Duration patience, Runnable check) throws InterruptedException {
+        HeldLock lock = leases.take(operation, patience);
+        try {
+            check.run();
+        } catch (RuntimeException refused) {
+            try (lock) {
+                throw refused;
+            }
+        }
+        changeListener.run();
+        lock.closeAndClear();
+    }
+
+    /** Deletes the state even if another run holds its lock. */
+    public final void deleteWithoutLock() {
+        changeListener.run();
+        shelf.clear();
     }
 
     /** Who holds the lock, and the way to break it. */
@@ -161,6 +192,7 @@ public class KeptStore implements StateStore {
         long serial = Math.max(generations().newest().orElse(-1L) + 1, state.serial() + 1);
         State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
         snapshot(next);
+        changeListener.run();
         try (Shelf.Appender note = shelf.begin(Names.JOURNAL.of(serial)).orElseThrow(KeptStore::changedMeanwhile)) {
             note.append(texts.journal(next.lineage())
                     .writer(serial)
@@ -193,11 +225,11 @@ public class KeptStore implements StateStore {
         SortedSet<String> names = shelf.names();
         for (long serial : Names.SNAPSHOT.numbersIn(names)) {
             String name = Names.SNAPSHOT.of(serial);
-            shelf.read(name).ifPresent(bytes -> shelf.put(name, texts.snapshot(texts.snapshot(bytes, name))));
+            shelf.read(name).ifPresent(bytes -> shelf.rewrite(name, texts.snapshot(texts.snapshot(bytes, name))));
         }
         for (long serial : Names.JOURNAL.numbersIn(names)) {
             String name = Names.JOURNAL.of(serial);
-            shelf.read(name).ifPresent(bytes -> shelf.put(name, resealed(serial, bytes, name)));
+            shelf.read(name).ifPresent(bytes -> shelf.rewrite(name, resealed(serial, bytes, name)));
         }
     }
 

@@ -59,7 +59,7 @@ public final class Leases {
     HeldLock take(String operation, Duration patience) throws InterruptedException {
         Instant until = pace.now().plus(patience);
         while (true) {
-            switch (attempt(operation)) {
+            switch (attempt(operation, until)) {
                 case Attempt.Taken(HeldLock lock) -> {
                     return lock;
                 }
@@ -88,6 +88,7 @@ public final class Leases {
                     + holding.record().id() + " and not " + id + ". It is held: " + holding.record()
                     + ". skep lock show tells more.");
         }
+        serverLock().filter(lock -> lock.belongsTo(holding.record())).ifPresent(shelf::release);
         long token = holding.record().token() + 1;
         byte[] record = texts.lock(record("force-unlock", token, token));
         if (!shelf.claim(Names.LOCK.of(token), record)) {
@@ -96,6 +97,29 @@ public final class Leases {
         }
         shelf.claim(Names.FREE.of(token), new byte[0]);
         return holding;
+    }
+
+    /** Returns the lock that the backend's server holds now, if it has one. */
+    public Optional<ServerLock> serverLock() {
+        return shelf.serverLock();
+    }
+
+    /** Releases the server's lock. If the same process holds the lease, that is broken too. */
+    public void force(ServerLock lock) {
+        shelf.release(lock);
+        holder().map(Holding::record).filter(lock::belongsTo).ifPresent(lease -> force(lease.id()));
+    }
+
+    /** Waits for the server's lock as it does for the lease. */
+    private Attempt attempt(String operation, Instant until) {
+        try {
+            return attempt(operation);
+        } catch (Locked byServer) {
+            if (!pace.now().isBefore(until)) {
+                throw byServer;
+            }
+            return new Attempt.Busy(Optional.empty());
+        }
     }
 
     private Attempt attempt(String operation) {

@@ -36,8 +36,26 @@ public interface Shelf {
     /** Keeps something under a name, in place of what was there. Others see the old or the new; it need not outlive a power cut. */
     void put(String name, byte[] content);
 
+    /** Replaces an entry durably, and leaves nothing of its old content behind. */
+    void rewrite(String name, byte[] content);
+
     /** Takes away what is kept under a name, if anything is. */
     void remove(String name);
+
+    /** Removes every entry. */
+    default void clear() {
+        names().forEach(this::remove);
+    }
+
+    /** Returns the lock that the backend's server holds now. Most backends have no such lock. */
+    default Optional<ServerLock> serverLock() {
+        return Optional.empty();
+    }
+
+    /** Releases a lock that {@link #serverLock} returned. */
+    default void release(ServerLock lock) {
+        throw new IllegalStateException(place() + " has no server lock");
+    }
 
     /** Begins a thing that grows; empty where the name is taken. Others see what was appended so far. */
     Optional<Appender> begin(String name);

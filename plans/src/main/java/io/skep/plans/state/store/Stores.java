@@ -1,7 +1,6 @@
 package io.skep.plans.state.store;
 
 import io.skep.plans.failure.UserError;
-import io.skep.plans.state.State;
 import io.skep.plans.state.form.StateTexts;
 import io.skep.plans.state.store.http.HttpType;
 import io.skep.plans.state.store.local.LocalStore;
@@ -25,6 +24,8 @@ public final class Stores {
     /** The remote ones. A new one is a line here and a folder beside this one. */
     private static final List<StoreType> TYPES = List.of(new PostgresType(), new S3Type(), new HttpType());
 
+    static final String DEFAULT_WORKSPACE = "default";
+
     private Stores() {}
 
     /**
@@ -37,25 +38,68 @@ public final class Stores {
         if (place.isEmpty()) {
             return new LocalStore(ownFolder, texts, around.pace(), LocalStore.LEASE);
         }
-        StoreType type = type(place.get().type());
-        check(type, place.get().words());
-        Asked asked = around.asking(place.get().words(), settings.topology(), settings.workspace());
-        Shelf shelf = new RemoteShelf(type.depot(asked), around.pace());
-        return new KeptStore(shelf, texts, around.pace(), type.generations(), LocalStore.LEASE) {
-            @Override
-            protected Optional<State> earlier() {
-                mustHaveMigrated(ownFolder, shelf);
-                return Optional.empty();
-            }
-        };
+        RemoteStore store = new RemoteStore(
+                shelf(settings, around),
+                texts,
+                around.pace(),
+                type(place.get().type()).generations(),
+                ownFolder,
+                settings.workspace(),
+                () -> workspaces(settings, around).orElseThrow());
+        if (keyedByDirectory(settings)) {
+            acceptOnlyExistingState(store, settings);
+        }
+        return store;
     }
 
-    /** A state that was left behind would be taken for none, and everything be made a second time. */
-    private static void mustHaveMigrated(Path ownFolder, Shelf shelf) {
-        if (Files.exists(ownFolder.resolve("state")) || Files.exists(ownFolder.resolve("state.json"))) {
-            throw new UserError("There is no state in " + shelf.place() + " yet, but there is one in " + ownFolder
-                    + ". Nothing was changed. To move it, type: skep state migrate");
+    /** Returns the backend's list of workspaces, or nothing for the local backend, where they are directories. */
+    public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, Asked around) {
+        return settings.place().map(_ -> new WorkspaceRegistry(shelf(settings.inWorkspace(DEFAULT_WORKSPACE), around)));
+    }
+
+    /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
+    public static boolean hasRemoteState(StateSettings settings, Asked around) {
+        return !Names.SNAPSHOT.numbersIn(shelf(settings, around).names()).isEmpty();
+    }
+
+    /** Returns whether a workspace's directory holds a state. */
+    public static boolean hasLocalState(Path ownFolder) {
+        return Files.exists(ownFolder.resolve("state")) || Files.exists(ownFolder.resolve("state.json"));
+    }
+
+    /** Returns whether only the name of the topology's directory selects the state in its backend. */
+    public static boolean keyedByDirectory(StateSettings settings) {
+        return !settings.name().declared()
+                && settings.place()
+                        .filter(place -> type(place.type()).attributes().contains("key")
+                                && !place.words().containsKey("key"))
+                        .isPresent();
+    }
+
+    /**
+     * Earlier releases used the directory's name as the key, so each checkout got a state, and a cluster, of its own. A state that was applied
+     * still opens. One that a mere plan created (serial 0) does not count, and no new one is created.
+     */
+    private static void acceptOnlyExistingState(RemoteStore store, StateSettings settings) {
+        if (store.generations().newest().orElse(0L) == 0) {
+            throw new UserError("The topology has no name, so its state in the "
+                    + settings.place().orElseThrow().type()
+                    + " backend would depend on the name of this directory, and each checkout would create a cluster of its own."
+                    + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster exists already,"
+                    + " use the name of the directory that it was applied from.");
         }
+        store.warn("The state in " + store.place()
+                + " is stored under the name of this directory, so a checkout with another name"
+                + " does not find it. Add skep { name = \"" + settings.name().text()
+                + "\" } to the topology, or run: skep state migrate");
+    }
+
+    private static Shelf shelf(StateSettings settings, Asked around) {
+        StateSettings.Place place = settings.place().orElseThrow();
+        StoreType type = type(place.type());
+        check(type, place.words());
+        Asked asked = around.asking(place.words(), settings.topology(), settings.workspace());
+        return new RemoteShelf(type.depot(asked), around.pace());
     }
 
     private static StoreType type(String name) {
@@ -91,6 +135,6 @@ public final class Stores {
 
     /** What is around, for {@link #of}. */
     public static Asked around(Map<String, String> environment, Path home, io.skep.plans.apply.Pace pace) {
-        return new Asked(new TreeMap<>(), "", "default", environment, home, pace);
+        return new Asked(new TreeMap<>(), "", DEFAULT_WORKSPACE, environment, home, pace);
     }
 }

@@ -40,22 +40,39 @@ public record ThisProcess(String machineName, String machine, String boot, Strin
 
     /** Whether the process that took a lock has provably ended. False where that cannot be told from here. */
     boolean knowsDead(LockRecord lock) {
-        if (!lock.machine().equals(machine)) {
+        return knowsDead(lock.machine(), lock.boot(), lock.pid(), lock.started());
+    }
+
+    /** The same for any process. */
+    boolean knowsDead(ThisProcess other) {
+        return knowsDead(other.machine, other.bootAndIds(), other.pid, other.started);
+    }
+
+    private boolean knowsDead(String itsMachine, String itsBootAndIds, long itsPid, long itsStart) {
+        if (!itsMachine.equals(machine)) {
             return false;
-        } else if (lock.boot().equals(bootAndIds())) {
-            return !runs(lock);
+        } else if (itsBootAndIds.equals(bootAndIds())) {
+            return !runs(itsPid, itsStart);
         }
-        String itsBoot = lock.boot().substring(0, Math.max(0, lock.boot().indexOf('/')));
+        String itsBoot = itsBootAndIds.substring(0, Math.max(0, itsBootAndIds.indexOf('/')));
         return !itsBoot.isEmpty() && !boot.isEmpty() && !itsBoot.equals(boot);
     }
 
-    private static boolean runs(LockRecord lock) {
-        Optional<ProcessHandle> process = ProcessHandle.of(lock.pid()).filter(ProcessHandle::isAlive);
+    /** Returns whether this process took the lock. */
+    boolean holds(LockRecord lock) {
+        return lock.machine().equals(machine)
+                && lock.boot().equals(bootAndIds())
+                && lock.pid() == pid
+                && lock.started() == started;
+    }
+
+    private static boolean runs(long pid, long started) {
+        Optional<ProcessHandle> process = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);
         if (process.isEmpty()) {
             return false;
         }
-        Optional<Long> began = started(lock.pid());
-        return lock.started() == 0 || began.isEmpty() || Math.abs(began.get() - lock.started()) < CLOCK_IS_SET_BY_LESS;
+        Optional<Long> began = started(pid);
+        return started == 0 || began.isEmpty() || Math.abs(began.get() - started) < CLOCK_IS_SET_BY_LESS;
     }
 
     private static Optional<Long> started(long pid) {

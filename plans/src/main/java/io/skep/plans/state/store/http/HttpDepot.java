@@ -1,6 +1,7 @@
 package io.skep.plans.state.store.http;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.remote.Depot;
 import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
@@ -91,10 +92,44 @@ public final class HttpDepot implements Depot {
         });
     }
 
+    /** Not every server implements DELETE, so the document is emptied first. */
+    @Override
+    public void clear() throws IOException {
+        change(_ -> new TreeMap<>());
+        HttpResponse<byte[]> answer = web.answer("DELETE", settings.address(), headers, new byte[0]);
+        if (answer.statusCode() != 501 && Web.passing(answer.statusCode())) {
+            throw HttpLock.failure("DELETE", answer, place());
+        }
+    }
+
+    @Override
+    public Optional<ServerLock> serverLock() throws IOException {
+        turn.lock();
+        try {
+            return lock.exists() ? lock.holder() : Optional.empty();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    @Override
+    public void release(ServerLock held) throws IOException {
+        lock.release(held);
+    }
+
+    /** How the server answered a write. */
+    private enum Write {
+        DONE,
+        /** Another process wrote first. */
+        OUTDATED,
+        LOCKED
+    }
+
     /** Whether the change changed anything; what somebody else changed meanwhile is read again. */
     private boolean change(UnaryOperator<SortedMap<String, byte[]>> changing) throws IOException {
         turn.lock();
         try {
+            lock.releaseLeftover();
             for (int tries = 0; tries < TRIES; tries++) {
                 Got got = got();
                 SortedMap<String, byte[]> changed =
@@ -104,8 +139,11 @@ public final class HttpDepot implements Depot {
                 }
                 if (got.tag().isPresent() || (!got.there() && !lock.exists())) {
                     tryConditions(got);
-                    if (wrote(got.document().with(changed), condition(got), Optional.empty())) {
+                    Write write = write(got.document().with(changed), condition(got), Optional.empty());
+                    if (write == Write.DONE) {
                         return true;
+                    } else if (write == Write.LOCKED && lock.exists()) {
+                        return lock.holding(id -> changeHeld(changing, id));
                     }
                 } else {
                     return lock.holding(id -> changeHeld(changing, id));
@@ -120,11 +158,12 @@ public final class HttpDepot implements Depot {
     /** A server that gives tags and then does not look at them would let one process overwrite what another did. */
     private void tryConditions(Got got) throws IOException {
         if (!tried && got.tag().isPresent()) {
-            if (wrote(got.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty())) {
+            Write write = write(got.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
+            if (write == Write.DONE) {
                 throw new UserError("The server of " + place() + " gives entity tags and does not keep to If-Match: two"
                         + " processes could change the state at once. Use another server.");
             }
-            tried = true;
+            tried = write == Write.OUTDATED || !lock.exists();
         }
     }
 
@@ -133,8 +172,13 @@ public final class HttpDepot implements Depot {
         Got got = got();
         SortedMap<String, byte[]> changed =
                 changing.apply(new TreeMap<>(got.document().kept()));
-        return !same(changed, got.document().kept())
-                && wrote(got.document().with(changed), condition(got), Optional.of(id));
+        if (same(changed, got.document().kept())) {
+            return false;
+        }
+        if (write(got.document().with(changed), condition(got), Optional.of(id)) != Write.DONE) {
+            throw new IOException("the server refused a write under its lock");
+        }
+        return true;
     }
 
     private static Map<String, String> condition(Got got) {
@@ -162,21 +206,21 @@ public final class HttpDepot implements Depot {
         throw HttpLock.failure("GET", answer, place());
     }
 
-    /** False where somebody else was faster. */
-    private boolean wrote(HttpDocument document, Map<String, String> condition, Optional<String> id)
-            throws IOException {
+    private Write write(HttpDocument document, Map<String, String> condition, Optional<String> id) throws IOException {
         Map<String, String> sent = new TreeMap<>(headers);
         sent.putAll(condition);
         sent.put("content-type", "application/json");
         URI address = id.map(each -> HttpLock.with(settings.address(), each)).orElse(settings.address());
         HttpResponse<byte[]> answer = web.answer(settings.updateMethod(), address, sent, document.bytes());
-        if (answer.statusCode() == 412 || answer.statusCode() == 409) {
-            return false;
+        if (answer.statusCode() == 412) {
+            return Write.OUTDATED;
+        } else if (answer.statusCode() == 409 || (answer.statusCode() == 423 && lock.exists())) {
+            return Write.LOCKED;
         } else if (answer.statusCode() / 100 != 2) {
             throw HttpLock.failure(settings.updateMethod(), answer, place());
         }
         refuseBlindServer(id);
-        return true;
+        return Write.DONE;
     }
 
     /** After the first write it must show that the next one can be a condition of it. */

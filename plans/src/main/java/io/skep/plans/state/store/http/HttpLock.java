@@ -1,23 +1,29 @@
 package io.skep.plans.state.store.http;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.state.store.ServerLock;
+import io.skep.plans.state.store.remote.Depot;
 import io.skep.plans.state.store.remote.Web;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The lock of a server, in the words of Terraform's protocol: taken for one write and given up at once. */
+/**
+ * The server's lock in Terraform's protocol, taken for one write and released at once. It never expires, so a request whose answer was lost
+ * is followed up. The caller allows one thread at a time.
+ */
 final class HttpLock {
     private final HttpSettings settings;
     private final Map<String, String> headers;
     private final Web web;
+
+    /** The lock that this object requested and has not seen released. The server may still hold it. */
+    private Optional<ServerLock> outstanding = Optional.empty();
 
     HttpLock(HttpSettings settings, Map<String, String> headers, Web web) {
         this.settings = settings;
@@ -34,27 +40,87 @@ final class HttpLock {
         return settings.lockAddress().isPresent();
     }
 
-    /** What the work gives while the lock is held. Where another holds it: an IOException, for it is held for a moment only. */
+    /** Runs the work under the lock. Fails with {@link Depot.Busy} if another process holds it. */
     boolean holding(Work work) throws IOException {
-        if (settings.lockAddress().isEmpty()) {
-            throw new UserError(
-                    "The server of " + settings.address() + " gives no entity tags, and no lock_address is set:"
-                            + " two processes could change the state at once. Set lock_address, or use another server.");
+        Optional<ServerLock> holder = acquire();
+        if (holder.filter(ServerLock::holderIsDead).isPresent()) {
+            release(holder.get());
+            holder = acquire();
         }
-        URI address = settings.lockAddress().get();
-        String id = UUID.randomUUID().toString();
-        byte[] body = info(id);
-        HttpResponse<byte[]> taken = web.answer(settings.lockMethod(), address, json(), body);
-        if (taken.statusCode() == 423 || taken.statusCode() == 409) {
-            throw new IOException("its lock is held: " + shortened(taken));
-        } else if (taken.statusCode() != 200) {
-            throw failure(settings.lockMethod(), taken, address.toString());
+        if (holder.isPresent()) {
+            throw new Depot.Busy("The server of " + settings.address() + " holds a lock: " + holder.get()
+                    + ". skep holds that lock only during a write. If that run has ended, run: skep force-unlock "
+                    + holder.get().id());
         }
-        try {
-            return work.done(id);
-        } finally {
-            web.answer(settings.unlockMethod(), address, json(), body);
+        try (Closeable _ = this::releaseOwn) {
+            return work.done(outstanding.orElseThrow().id());
         }
+    }
+
+    /** Releases the lock if a failed request left it behind. Locking first keeps a server that ignores IDs from releasing another's. */
+    void releaseLeftover() throws IOException {
+        if (outstanding.isPresent()) {
+            holder();
+        }
+    }
+
+    /** Returns who holds the lock. The protocol has no query, so this takes and releases the lock if it is free. */
+    Optional<ServerLock> holder() throws IOException {
+        Optional<ServerLock> holder = acquire();
+        if (holder.isEmpty()) {
+            releaseOwn();
+        }
+        return holder;
+    }
+
+    /** Releases a lock. A conflict means that another process holds the lock now, and so this one is released too. */
+    void release(ServerLock lock) throws IOException {
+        HttpResponse<byte[]> answer = web.answer(settings.unlockMethod(), address(), json(), LockInfo.bytes(lock));
+        if (answer.statusCode() / 100 != 2 && !isConflict(answer)) {
+            throw failure(settings.unlockMethod(), answer, address().toString());
+        }
+    }
+
+    /** Takes the lock and returns nothing, or returns the other process that holds it. */
+    private Optional<ServerLock> acquire() throws IOException {
+        boolean uncertain = outstanding.isPresent();
+        ServerLock own = outstanding.orElseGet(
+                () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
+        URI address = address();
+        outstanding = Optional.of(own);
+        HttpResponse<byte[]> answer = web.answer(settings.lockMethod(), address, json(), LockInfo.bytes(own));
+        if (answer.statusCode() == 200) {
+            return Optional.empty();
+        } else if (!isConflict(answer)) {
+            throw failure(settings.lockMethod(), answer, address.toString());
+        }
+        ServerLock holder = LockInfo.read(answer.body());
+        if (uncertain && holder.id().equals(own.id())) {
+            return Optional.empty();
+        } else if (uncertain && holder.id().equals(LockInfo.UNKNOWN)) {
+            // The server does not say whose lock it is, and it may be ours.
+            releaseOwn();
+            return acquire();
+        }
+        outstanding = Optional.empty();
+        return Optional.of(holder);
+    }
+
+    private void releaseOwn() throws IOException {
+        release(outstanding.orElseThrow());
+        outstanding = Optional.empty();
+    }
+
+    private URI address() {
+        return settings.lockAddress()
+                .orElseThrow(() -> new UserError("The server of " + settings.address()
+                        + " gives no entity tags, and no lock_address is set:"
+                        + " two processes could change the state at once. Set lock_address, or use another server."));
+    }
+
+    /** Returns whether the server refused a request because its lock is held. */
+    static boolean isConflict(HttpResponse<byte[]> answer) {
+        return answer.statusCode() == 423 || answer.statusCode() == 409;
     }
 
     /** An address with the lock's id, as the protocol asks of writes under a lock. */
@@ -76,17 +142,5 @@ final class HttpLock {
         Map<String, String> all = new TreeMap<>(headers);
         all.put("content-type", "application/json");
         return all;
-    }
-
-    private static byte[] info(String id) {
-        ObjectNode info = JsonNodeFactory.instance.objectNode();
-        info.put("ID", id).put("Operation", "write").put("Info", "").put("Who", System.getProperty("user.name", "?"));
-        info.put("Version", "skep").put("Created", Instant.now().toString()).put("Path", "");
-        return info.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String shortened(HttpResponse<byte[]> answer) {
-        String text = new String(answer.body(), StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}+", " ");
-        return text.substring(0, Math.min(text.length(), 200));
     }
 }

@@ -130,10 +130,20 @@ public final class LocalShelf implements Shelf {
 
     @Override
     public void put(String name, byte[] content) {
+        replace(name, content, false);
+    }
+
+    @Override
+    public void rewrite(String name, byte[] content) {
+        replace(name, content, true);
+        forced(name);
+    }
+
+    private void replace(String name, byte[] content, boolean durable) {
         Path file = folder.resolve(name);
         try {
             Files.move(
-                    written(name, content, false),
+                    written(name, content, durable),
                     file,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);

@@ -1,5 +1,6 @@
 package io.skep.plans.state.store.remote;
 
+import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.Shelf;
 import java.io.IOException;
 import java.util.Collection;
@@ -38,5 +39,29 @@ public interface Depot {
     /** See {@link Shelf#pass}. */
     default Optional<Shelf.Gate> pass(String name) throws IOException {
         return Optional.of(() -> {});
+    }
+
+    /** Removes everything of this state. */
+    default void clear() throws IOException {
+        remove(names(""));
+    }
+
+    /** See {@link Shelf#serverLock}. */
+    default Optional<ServerLock> serverLock() throws IOException {
+        return Optional.empty();
+    }
+
+    /** See {@link Shelf#release}. */
+    default void release(ServerLock lock) throws IOException {
+        throw new IllegalStateException(place() + " has no server lock");
+    }
+
+    /** Another process holds the server's lock. A later attempt may succeed. */
+    final class Busy extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public Busy(String message) {
+            super(message);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.skep.plans.state.store.remote;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.failure.Locked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -22,6 +23,8 @@ final class Persistence {
     <T> T done(Uninterrupted.Work<T> work) {
         try {
             return Uninterrupted.done(() -> tried(work));
+        } catch (Depot.Busy busy) {
+            throw new Locked(reason(busy));
         } catch (IOException failed) {
             throw new UncheckedIOException(
                     "The state in " + place + " cannot be reached: " + reason(failed) + ". Tried " + TRIES + " times.",

@@ -2,6 +2,7 @@ package io.skep.plans.state.store.remote;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.Shelf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -108,6 +109,16 @@ public final class RemoteShelf implements Shelf {
     }
 
     @Override
+    public void rewrite(String name, byte[] content) {
+        put(name, content);
+        // Readers prefer the whole entry, but the parts still hold the old content.
+        persistence.done(() -> {
+            depot.remove(depot.names(name + "/").reversed());
+            return true;
+        });
+    }
+
+    @Override
     public void remove(String name) {
         persistence.done(() -> {
             SortedSet<String> all = new TreeSet<>(depot.names(name + "/"));
@@ -116,6 +127,27 @@ public final class RemoteShelf implements Shelf {
             for (String each : all.reversed()) {
                 depot.remove(List.of(each));
             }
+            return true;
+        });
+    }
+
+    @Override
+    public void clear() {
+        persistence.done(() -> {
+            depot.clear();
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<ServerLock> serverLock() {
+        return persistence.done(depot::serverLock);
+    }
+
+    @Override
+    public void release(ServerLock lock) {
+        persistence.done(() -> {
+            depot.release(lock);
             return true;
         });
     }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -125,6 +126,15 @@ public final class S3Depot implements Depot {
                 throw failure("DELETE", answer);
             }
         }
+    }
+
+    /** Another state may have its key below this one's, so objects in subdirectories stay. */
+    @Override
+    public void clear() throws IOException {
+        remove(names("").stream()
+                .filter(name -> name.matches("[^/]+(/\\d{9})?"))
+                .toList());
+        remove(List.of(PROBE));
     }
 
     /** 409 is S3's answer to one of two who add a name at the same moment: which of them got it is open. */

@@ -27,6 +27,10 @@ final class StateServer implements AutoCloseable {
     private final Map<String, byte[]> documents = new TreeMap<>();
     private Optional<String> holder = Optional.empty();
     private int written;
+    private String holderInfo = "";
+    private int failingUnlocks;
+    private int lostLockAnswers;
+    boolean describesLocks = true;
 
     StateServer(boolean tags, boolean locks) throws IOException {
         this.tags = tags;
@@ -53,6 +57,22 @@ final class StateServer implements AutoCloseable {
         documents.put("/shop", text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Takes the lock for another process. */
+    synchronized void hold(String info) {
+        holder = Optional.of(info.replaceFirst(".*\"ID\":\"([^\"]*)\".*", "$1"));
+        holderInfo = info;
+    }
+
+    synchronized boolean isLocked() {
+        return holder.isPresent();
+    }
+
+    /** Makes the next unlock requests fail, and the next lock requests succeed but answer with an error. */
+    synchronized void failLocking(int unlocks, int lockAnswers) {
+        failingUnlocks = unlocks;
+        lostLockAnswers = lockAnswers;
+    }
+
     /** Where documents are. */
     synchronized List<String> paths() {
         return List.copyOf(documents.keySet());
@@ -74,8 +94,13 @@ final class StateServer implements AutoCloseable {
             case "POST" -> post(exchange, body);
             case "LOCK" -> lock(exchange, new String(body, StandardCharsets.UTF_8));
             case "UNLOCK" -> {
-                holder = Optional.empty();
-                send(exchange, 200, new byte[0]);
+                if (failingUnlocks > 0) {
+                    failingUnlocks--;
+                    send(exchange, 502, new byte[0]);
+                } else {
+                    holder = Optional.empty();
+                    send(exchange, 200, new byte[0]);
+                }
             }
             default -> send(exchange, 405, new byte[0]);
         }
@@ -121,10 +146,10 @@ final class StateServer implements AutoCloseable {
 
     private void lock(HttpExchange exchange, String info) throws IOException {
         if (holder.isPresent()) {
-            send(exchange, 423, info.getBytes(StandardCharsets.UTF_8));
+            send(exchange, 423, (describesLocks ? holderInfo : "locked").getBytes(StandardCharsets.UTF_8));
         } else {
-            holder = Optional.of(info.replaceFirst(".*\"ID\":\"([^\"]*)\".*", "$1"));
-            send(exchange, 200, new byte[0]);
+            hold(info);
+            send(exchange, lostLockAnswers-- > 0 ? 502 : 200, new byte[0]);
         }
     }
 

@@ -1,0 +1,57 @@
+package io.skep.cli;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Warns about Terraform's environment variables where skep's counterpart is not set. skep does not obey them, because the same shell may
+ * run Terraform too, and another tool's workspace or arguments must not select a cluster.
+ */
+final class TerraformEnvironment {
+
+    private static final Set<String> RENAMED =
+            Set.of("TF_WORKSPACE", "TF_CLI_ARGS", "TF_HTTP_USERNAME", "TF_HTTP_PASSWORD");
+
+    /** Commands that use neither a state nor variables. */
+    private static final Set<String> UNAFFECTED = Set.of("version", "completion", "fmt", "explain", "init");
+
+    private TerraformEnvironment() {}
+
+    /** Returns the warnings for a command. They name variables and never show values. */
+    static List<String> warnings(String command, Map<String, String> environment) {
+        if (UNAFFECTED.contains(command)) {
+            return List.of();
+        }
+        return environment.keySet().stream()
+                .filter(name -> name.startsWith("TF_") && isSet(name, environment))
+                .sorted()
+                .flatMap(name ->
+                        replacement(name, command, environment)
+                                .map(advice -> "skep ignores " + name + ". " + advice)
+                                .stream())
+                .toList();
+    }
+
+    private static Optional<String> replacement(String name, String command, Map<String, String> environment) {
+        if (RENAMED.contains(name)
+                || name.equals("TF_CLI_ARGS_" + command.replace('-', '_'))
+                || name.startsWith("TF_VAR_")) {
+            String own = "SKEP_" + name.substring("TF_".length());
+            return isSet(own, environment) ? Optional.empty() : Optional.of("Set " + own + " instead.");
+        }
+        return Optional.ofNullable(
+                switch (name) {
+                    case "TF_INPUT" ->
+                        command.equals("apply") || command.equals("destroy") ? "Pass -input=false instead." : null;
+                    case "TF_DATA_DIR" -> "Its files are always in .skep, beside the topology.";
+                    case "TF_HTTP_ADDRESS" -> "Set the address in skep { state { http { ... } } }.";
+                    default -> null;
+                });
+    }
+
+    private static boolean isSet(String name, Map<String, String> environment) {
+        return !environment.getOrDefault(name, "").isEmpty();
+    }
+}

@@ -1,0 +1,79 @@
+package io.skep.cli.command;
+
+import io.skep.cli.Skep;
+import io.skep.plans.state.store.Stores;
+import io.skep.plans.state.store.WorkspaceRegistry;
+import io.skep.plans.state.store.remote.StoreType;
+import io.skep.plans.topology.Given;
+import io.skep.plans.topology.StateSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The workspaces of a topology: directories in {@code .skep} with the local backend, and otherwise entries in the backend. */
+final class Workspaces {
+
+    private final Workspace current;
+    private final Optional<Remote> remote;
+
+    private record Remote(WorkspaceRegistry registry, StateSettings settings, StoreType.Asked environment) {}
+
+    private Workspaces(Workspace current, Optional<Remote> remote) {
+        this.current = current;
+        this.remote = remote;
+    }
+
+    /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if the backend's configuration is incomplete. */
+    static Workspaces of(Skep skep, List<Given> given) {
+        Workspace current = skep.workspace();
+        StateSettings settings = Keeping.settings(current, skep, given);
+        StoreType.Asked environment = Keeping.backendEnvironment(skep);
+        return new Workspaces(
+                current,
+                Stores.workspaces(settings, environment).map(registry -> new Remote(registry, settings, environment)));
+    }
+
+    /** Returns the workspaces that this checkout knows without its backend. */
+    static Workspaces local(Skep skep) {
+        return new Workspaces(skep.workspace(), Optional.empty());
+    }
+
+    /** Returns all names in order. Earlier releases did not register workspaces, so this checkout's directories are checked for a state too. */
+    SortedSet<String> names() {
+        if (remote.isEmpty()) {
+            return current.names();
+        }
+        SortedSet<String> names = new TreeSet<>(remote.get().registry().names());
+        names.add(Workspace.DEFAULT);
+        for (String name : current.names()) {
+            if (!names.contains(name) && hasState(new Workspace(name, current.own()))) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    boolean exists(Workspace workspace) {
+        return workspace.isDefault() || names().contains(workspace.name()) || hasState(workspace);
+    }
+
+    /** Makes a workspace visible to other checkouts. */
+    void register(Workspace workspace) {
+        remote.filter(_ -> !workspace.isDefault())
+                .ifPresent(backend -> backend.registry().add(workspace.name()));
+    }
+
+    /** Removes a workspace's entry and directory, after its state was deleted. */
+    void remove(Workspace workspace) {
+        remote.ifPresent(backend -> backend.registry().remove(workspace.name()));
+        workspace.delete();
+    }
+
+    private boolean hasState(Workspace workspace) {
+        return Stores.hasLocalState(workspace.folder())
+                || remote.filter(backend -> Stores.hasRemoteState(
+                                backend.settings().inWorkspace(workspace.name()), backend.environment()))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,75 @@
+package io.skep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.Playground.Left;
+import io.skep.cli.show.EscapingWriter;
+import io.skep.cli.show.Paint;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Text from a topology, a host or the command line cannot act on the terminal. */
+class ControlCharactersTest {
+
+    private static final String TOPOLOGY = """
+            thing "a" {
+              for_each = toset(["k\\u001b[31m\\u009b"])
+              color    = "\\u001b[2Jone\\rtwo\\u202e\\nthree\\u0007\\n"
+            }
+            output "text" { value = "\\u001b[2J\\nx" }
+            """;
+
+    private Playground here;
+
+    @BeforeEach
+    void directory(@TempDir Path directory) {
+        here = new Playground(directory).write("main.hcl", TOPOLOGY);
+    }
+
+    private void assertEscaped(String... arguments) {
+        Left left = here.type(arguments);
+        assertThat(left.out() + left.err()).contains("\\u001b").doesNotContainPattern("[\\p{Cc}\\u202e&&[^\\n]]");
+    }
+
+    @Test
+    void commands_spell_control_characters_out() {
+        assertEscaped("plan");
+        assertEscaped("plan", "-tree");
+        assertEscaped("graph");
+        assertEscaped("apply", "-auto-approve");
+        assertEscaped("show");
+        assertEscaped("state", "list");
+        assertEscaped("output");
+        assertEscaped("output", "no\u001b[2J");
+        assertEscaped("no\u001b[2J");
+        assertEscaped("plan", "-no\u001b[2J");
+        here.write("main.hcl", "thing \"a\" { nope = 1 } # \u001b[2J\n");
+        assertEscaped("validate");
+    }
+
+    @Test
+    void data_stays_exact() {
+        here.type("apply", "-auto-approve");
+
+        assertThat(here.type("output", "-raw", "text").out()).isEqualTo("\u001b[2J\nx");
+        assertThat(JsonMapper.shared()
+                        .readTree(here.type("output", "-json", "text").out())
+                        .asString())
+                .isEqualTo("\u001b[2J\nx");
+    }
+
+    @Test
+    void a_colored_terminal_gets_colors_and_nothing_else() {
+        StringWriter text = new StringWriter();
+
+        new EscapingWriter(new PrintWriter(text), () -> true)
+                .print(Paint.COLOURED.red("a") + "\u001b[8m\u001b[2J\u001b]0;b\u0007");
+
+        assertThat(text).hasToString(Paint.COLOURED.red("a") + "\\u001b[8m\\u001b[2J\\u001b]0;b\\u0007");
+    }
+}
