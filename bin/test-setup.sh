@@ -28,11 +28,38 @@ prepare_lab() {
     ready_engine
     ready_image_builder
     ready_state_servers
+    ready_reference_cli
     command -v curl >/dev/null 2>&1 || install_packages "curl, which fetches the quickstart's page," curl
     export DOCKER_HOST=${DOCKER_HOST:-${local_engine:?}}
     export TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_CHECKS_DISABLE=true
     # Inside a container, Testcontainers would pull an image to find the way to the engine.
     case $DOCKER_HOST in unix:*) export TESTCONTAINERS_HOST_OVERRIDE=${TESTCONTAINERS_HOST_OVERRIDE:-localhost} ;; esac
+}
+
+# The Docker CLI with whose "docker stack config" stacks are compared. It is pinned, because versions read YAML differently.
+ready_reference_cli() {
+    local package=docker-cli-29.5.2-h280c20c_0 sha256=6b952a650bc9e75b03146765cad68dae96c2adc05b29485ce677bdf430826c86
+    local directory=${home:?}/target/docker-cli program
+    local url=${SKEP_CONDA_FORGE:-https://conda.anaconda.org/conda-forge}/linux-64/$package.conda
+    [ ! -e "$directory/$package" ] || return 0
+    rm -rf "$directory"
+    mkdir -p "$directory/bin"
+    if [ "$(uname -sm)" != "Linux x86_64" ]; then
+        docker stack --help | grep -q '^ *config ' || stop "the tests need docker stack config. Install Docker CLI 28 or later."
+        ln -s "$(command -v docker)" "$directory/bin/docker"
+        return
+    fi
+    for program in curl unzip zstd; do
+        command -v "$program" >/dev/null 2>&1 || install_packages "A tool that downloads or unpacks the Docker CLI" "$program" ca-certificates
+    done
+    say "downloading $package (9 MB) from conda-forge into $directory"
+    curl --fail --location --silent --show-error --retry 3 --output "$directory/download" "$url" ||
+        stop "cannot download $url. Run the command again."
+    [ "$(sha256sum <"$directory/download" | cut -d ' ' -f 1)" = "$sha256" ] || stop "the checksum of $url is not $sha256."
+    unzip -p "$directory/download" "pkg-$package.tar.zst" | zstd -dq | tar -x --no-same-owner -C "$directory" bin/docker ||
+        stop "cannot unpack $directory/download."
+    rm "$directory/download"
+    touch "$directory/$package"
 }
 
 # What nearly every test on real hosts starts from.

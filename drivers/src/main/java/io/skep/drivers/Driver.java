@@ -107,6 +107,14 @@ public interface Driver {
         return settings;
     }
 
+    /**
+     * The values that this driver uses for optional settings that are left out, as far as they are known without a request. Price
+     * lists match against them. Defaults of the schema, and false for a boolean, need not be listed.
+     */
+    default Entries defaults(Entries settings) {
+        return Entries.NONE;
+    }
+
     /** What is wrong with settings that fit the schema, as whole sentences; values that are not known yet are absent. */
     default List<String> problems(Entries settings) {
         return List.of();

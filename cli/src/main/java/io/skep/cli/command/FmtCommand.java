@@ -128,7 +128,7 @@ public final class FmtCommand implements Callable<Integer> {
             Sources sources = name -> shown ? Optional.of(outcome.source()) : Optional.empty();
             DiagnosticText text = new DiagnosticText(sources, paint().ofDiagnostics(), 78);
             for (Diagnostic problem : outcome.problems()) {
-                skep.around().err().println(text.render(problem));
+                skep.around().err().println(text.render(shown ? problem : problem.redacted()));
             }
             skep.around().err().flush();
         }

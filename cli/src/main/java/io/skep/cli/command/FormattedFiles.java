@@ -4,13 +4,13 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.format.Formatter;
+import io.skep.plans.topology.DirectoryFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -63,7 +63,7 @@ final class FormattedFiles {
                         && !entry.getFileName().toString().startsWith(".")
                         && !Files.isSymbolicLink(entry)) {
                     inside(entry, true, found);
-                } else if (!isFolder && isOurs(entry)) {
+                } else if (!isFolder && isOurs(entry) && !DirectoryFiles.isMetadata(entry)) {
                     found.add(entry);
                 }
             }
@@ -78,9 +78,9 @@ final class FormattedFiles {
 
     static Outcome format(Path file, String name) {
         try {
-            return format(name, Files.readAllBytes(file));
+            return format(name, UserFiles.bytes(file));
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read " + file, failed);
+            throw new UserError("Cannot read " + name + ": " + UserFiles.reason(failed) + ".", failed);
         }
     }
 
@@ -91,7 +91,7 @@ final class FormattedFiles {
 
     private static Outcome format(String name, byte[] content) {
         String text = text(name, content);
-        return format(new SourceFile(name, text), text);
+        return format(new SourceFile(name, text), UserFiles.hasByteOrderMark(content) ? "\uFEFF" + text : text);
     }
 
     private static Outcome format(SourceFile source, String written) {
@@ -104,18 +104,15 @@ final class FormattedFiles {
 
     static SourceFile read(InputStream input) {
         try {
-            return new SourceFile("<stdin>", text("<stdin>", input.readAllBytes()));
+            return new SourceFile("<stdin>", text("<stdin>", UserFiles.bytes(input)));
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read standard input", failed);
+            throw new UserError("Cannot read standard input: " + UserFiles.reason(failed) + ".", failed);
         }
     }
 
     private static String text(String name, byte[] content) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
+            return UserFiles.decode(content);
         } catch (CharacterCodingException _) {
             throw new UserError(name + " is no UTF-8 text. It was left as it is.");
         }

@@ -4,6 +4,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Difference;
 import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.DiagnosticText;
 import io.skep.plans.text.Position;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.Severity;
@@ -144,6 +145,12 @@ final class JsonParts {
         String code = source.line(line);
         int start = range.start().column() - 1;
         int end = range.end().line() == line ? range.end().column() - 1 : code.length();
+        if (code.length() > DiagnosticText.MAX_LINE_LENGTH) {
+            int from = Math.min(start, code.length());
+            code = code.substring(from, Math.min(code.length(), from + DiagnosticText.MAX_LINE_LENGTH));
+            end = Math.min(end - from, code.length());
+            start = 0;
+        }
         return Json.object()
                 .with("context", null)
                 .with("code", code)

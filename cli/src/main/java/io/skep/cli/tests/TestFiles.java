@@ -8,9 +8,9 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Sources;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.syntax.Documents;
+import io.skep.plans.topology.DirectoryFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +76,9 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         for (Path each : List.of(folder, folder.resolve(tests).normalize())) {
             if (Files.isDirectory(each)) {
                 try (Stream<Path> all = Files.list(each)) {
-                    all.filter(file -> NAME.matcher(file.toString()).matches() && Files.isRegularFile(file))
+                    all.filter(file -> NAME.matcher(file.toString()).matches()
+                                    && Files.isRegularFile(file)
+                                    && !DirectoryFiles.isMetadata(file))
                             .forEach(file -> found.put(folder.relativize(file).toString(), file));
                 } catch (IOException failed) {
                     throw new UncheckedIOException("cannot read the folder " + each, failed);
@@ -108,10 +110,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
     private static String text(Path file, String name) {
         try {
             return UserFiles.text(file);
-        } catch (MalformedInputException notText) {
-            throw new UserError("The file " + name + " is no UTF-8 text.", notText);
+        } catch (UserFiles.NotText notText) {
+            throw new UserError("The file " + name + " is no UTF-8 text: " + notText.getMessage() + ".", notText);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + name, failed);
+            throw new UserError("Cannot read " + name + ": " + UserFiles.reason(failed) + ".", failed);
         }
     }
 }

@@ -68,6 +68,13 @@ class PricesTest {
     }
 
     @Test
+    void a_price_for_a_default_fits_a_host_that_leaves_the_setting_out() throws IOException {
+        write("prices.yaml", "currency: EUR\nprice: {simulated: [{image: debian-12, month: 7}, {month: 100}]}");
+
+        assertThat(must("plan", "-prices=prices.yaml")).containsPattern("simulated debian-12 +0 +2 +0.00 +14.00");
+    }
+
+    @Test
     void a_plan_ends_with_what_its_hosts_cost_by_kind_and_in_all() {
         assertThat(must("plan", "-prices=prices.yaml")).contains("""
 

@@ -59,6 +59,11 @@ public final class SimulatedDriver implements Driver, Powered {
     }
 
     @Override
+    public Entries defaults(Entries settings) {
+        return Entries.NONE.with("image", Values.text(IMAGE)).with("boot", Values.text("0s"));
+    }
+
+    @Override
     public List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
         Values.textOf(settings, "image")

@@ -3,6 +3,7 @@ package io.skep.plans.schema;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
+import io.skep.plans.text.data.BareNumbers;
 import io.skep.plans.text.syntax.Block;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Expression;
@@ -104,7 +105,7 @@ public final class SchemaCheck {
             String prefix,
             Map<String, Value> values) {
         Range place = attribute.expression().range();
-        Optional<Value> value = evaluation.apply(attribute.expression());
+        Optional<Value> value = evaluation.apply(asTyped(attribute.expression(), known.type()));
         if (value.isPresent() && value.get() instanceof Value.Nothing) {
             if (known.required()) {
                 diagnostics.error("Missing value", "\"" + prefix + known.name() + "\" must not be null.", place);
@@ -114,6 +115,19 @@ public final class SchemaCheck {
         value.map(found -> alias.isEmpty() ? found : alias.get().translated(found, known.type()))
                 .flatMap(found -> Conversion.convert(found, known.type(), prefix + known.name(), place, diagnostics))
                 .ifPresent(converted -> values.put(known.name(), converted));
+    }
+
+    private static Expression asTyped(Expression expression, Type type) {
+        return switch (type) {
+            case Type.Text _, Type.Reference _ -> BareNumbers.asTyped(expression, _ -> true);
+            case Type.OneOf(List<String> words) -> BareNumbers.asTyped(expression, words::contains);
+            case Type.Form(String pattern, String _) -> BareNumbers.asTyped(expression, text -> text.matches(pattern));
+            case Type.ListOf(Type element, boolean _) ->
+                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+            case Type.MapOf(Type element, boolean _) ->
+                BareNumbers.inEntries(expression, (_, value) -> asTyped(value, element));
+            case Type.Number _, Type.Bool _, Type.Duration _, Type.Size _, Type.Anything _ -> expression;
+        };
     }
 
     private void unwritten(

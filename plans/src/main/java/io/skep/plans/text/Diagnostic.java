@@ -50,6 +50,20 @@ public record Diagnostic(
         return new Diagnostic(Severity.WARNING, summary, detail, subjectOrNull, values, hintOrNull);
     }
 
+    /** The same without anything that could quote the source, for a file that may hold sensitive values. */
+    public Diagnostic redacted() {
+        String column = subject()
+                .map(place -> " The problem is in column " + place.start().column() + ".")
+                .orElse("");
+        return new Diagnostic(
+                severity,
+                summary,
+                "Details are not shown, because the file may hold sensitive values." + column,
+                subjectOrNull,
+                List.of(),
+                "Put strings in double quotes. In them, write \\\\ for a backslash, \\\" for a quote and $${ for ${.");
+    }
+
     /** The same with the values involved. */
     public Diagnostic withValues(List<ShownValue> shown) {
         return new Diagnostic(severity, summary, detail, subjectOrNull, shown, hintOrNull);

@@ -10,7 +10,9 @@ import java.util.List;
  */
 public final class DiagnosticText {
     private static final int MOST_LINES = 3;
-    private static final int MAX_LINE_LENGTH = 400;
+
+    /** Longer source lines and words are cut. */
+    public static final int MAX_LINE_LENGTH = 400;
 
     private final Sources sources;
     private final Paint paint;
@@ -114,6 +116,11 @@ public final class DiagnosticText {
         return GraphemeColumns.of(line).charOf(column);
     }
 
+    /** A message may quote a name of any length. */
+    private static String shortened(String word) {
+        return word.length() > MAX_LINE_LENGTH ? word.substring(0, MAX_LINE_LENGTH) + "..." : word;
+    }
+
     private List<String> wrapped(String text) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {
@@ -123,7 +130,7 @@ public final class DiagnosticText {
                     lines.add(line.toString());
                     line.setLength(0);
                 }
-                line.append(line.isEmpty() ? "" : " ").append(word);
+                line.append(line.isEmpty() ? "" : " ").append(shortened(word));
             }
             lines.add(line.toString());
         }

@@ -5,8 +5,12 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads and decodes the files that users write: UTF-8, or UTF-16 with a byte order mark. Line endings are preserved. */
@@ -15,17 +19,48 @@ public final class UserFiles {
     private static final int MAX_MEBIBYTES = 32;
     private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
 
+    /** A file has bytes that are not valid in its encoding. */
+    public static final class NotText extends MalformedInputException {
+        private static final long serialVersionUID = 1;
+
+        private final String before;
+
+        NotText(String before) {
+            super(1);
+            this.before = before;
+        }
+
+        /** Returns the text up to the first invalid byte. */
+        public String before() {
+            return before;
+        }
+
+        public int line() {
+            return 1 + (int) before.chars().filter(each -> each == '\n').count();
+        }
+
+        @Override
+        public String getMessage() {
+            return "line " + line() + " has invalid bytes; save the file as UTF-8";
+        }
+    }
+
     private UserFiles() {}
 
     /** Reads a file or pipe. Fails as soon as it exceeds the size limit. */
     public static byte[] bytes(Path file) throws IOException {
         try (InputStream input = Files.newInputStream(file)) {
-            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new IOException("the file is larger than the limit of " + MAX_MEBIBYTES + " MiB");
-            }
-            return bytes;
+            return bytes(input);
         }
+    }
+
+    /** Reads a stream to its end, and leaves it open. Fails as soon as it exceeds the size limit. */
+    public static byte[] bytes(InputStream input) throws IOException {
+        byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw new IOException("the file is larger than the limit of " + MAX_MEBIBYTES + " MiB");
+        }
+        return bytes;
     }
 
     /** Reads and decodes a text file. */
@@ -33,14 +68,53 @@ public final class UserFiles {
         return decode(bytes(file));
     }
 
+    /** Reads and decodes a stream, such as standard input. */
+    public static String text(InputStream input) throws IOException {
+        return decode(bytes(input));
+    }
+
     /** Decodes the content of a file, without its byte order mark. */
-    public static String decode(byte[] bytes) throws CharacterCodingException {
-        boolean utf16 = startsWith(bytes, 0xFF, 0xFE) || startsWith(bytes, 0xFE, 0xFF);
-        Charset charset = utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        int start = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
-        return charset.newDecoder()
-                .decode(ByteBuffer.wrap(bytes, start, bytes.length - start))
-                .toString();
+    public static String decode(byte[] bytes) throws NotText {
+        ByteBuffer input = content(bytes);
+        try {
+            return charset(bytes).newDecoder().decode(input).toString();
+        } catch (CharacterCodingException _) {
+            throw new NotText(charset(bytes)
+                    .decode(content(bytes).limit(input.position()))
+                    .toString());
+        }
+    }
+
+    /** Like {@link #decode}, but replaces invalid bytes. */
+    public static String decodeLeniently(byte[] bytes) {
+        return charset(bytes).decode(content(bytes)).toString();
+    }
+
+    /** Whether the content of a file starts with a byte order mark. */
+    public static boolean hasByteOrderMark(byte[] bytes) {
+        return content(bytes).position() > 0;
+    }
+
+    /** Says why a file cannot be read, without the name of the file. */
+    public static String reason(IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> "there is no such file";
+            case AccessDeniedException _ -> "permission denied";
+            case FileSystemException other when other.getReason() != null -> other.getReason();
+            default -> String.valueOf(failure.getMessage());
+        };
+    }
+
+    private static Charset charset(byte[] bytes) {
+        if (startsWith(bytes, 0xFF, 0xFE)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        return startsWith(bytes, 0xFE, 0xFF) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+    }
+
+    private static ByteBuffer content(byte[] bytes) {
+        int utf8Mark = startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
+        return ByteBuffer.wrap(bytes).position(charset(bytes).equals(StandardCharsets.UTF_8) ? utf8Mark : 2);
     }
 
     private static boolean startsWith(byte[] bytes, int... prefix) {

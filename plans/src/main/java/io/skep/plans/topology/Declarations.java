@@ -3,10 +3,12 @@ package io.skep.plans.topology;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
+import io.skep.plans.text.data.BareNumbers;
 import io.skep.plans.text.syntax.Attribute;
 import io.skep.plans.text.syntax.Block;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
+import io.skep.plans.text.syntax.Literal;
 import io.skep.plans.text.value.Spelling;
 import io.skep.plans.text.value.ValueText;
 import java.util.ArrayList;
@@ -39,6 +41,20 @@ final class Declarations {
         this.diagnostics = diagnostics;
         types.forEach(type -> this.types.put(type.name(), type));
         documents.forEach(document -> collect(document.body()));
+        locals.values().forEach(local -> BareNumbers.warn(local.expression(), diagnostics::add));
+        documents.forEach(document -> warnAboutForEach(document.body()));
+    }
+
+    private void warnAboutForEach(Body body) {
+        body.attribute("for_each").ifPresent(each -> BareNumbers.warn(each.expression(), diagnostics::add));
+        body.blocks().forEach(block -> warnAboutForEach(block.body()));
+    }
+
+    /** Whether a variable may be sensitive. The flag is not evaluated yet, so anything but a literal false counts. */
+    boolean hasSensitiveVariable() {
+        return variables.values().stream()
+                .flatMap(block -> block.body().attribute("sensitive").stream())
+                .anyMatch(flag -> !(flag.expression() instanceof Literal.Bool literal) || literal.value());
     }
 
     SortedMap<String, Block> variables() {

@@ -19,7 +19,7 @@ public final class DirectoryFiles {
     }
 
     /** Whether a file is a macOS resource fork or an editor's lock file, which take the name of the file they belong to. */
-    static boolean isMetadata(Path file) {
+    public static boolean isMetadata(Path file) {
         return name(file).startsWith("._") || name(file).startsWith(".#");
     }
 

@@ -48,6 +48,11 @@ final class Evaluation {
         }
     }
 
+    /** The value of an expression; empty where it has none, which the caller must report. */
+    Optional<Value> quietValue(Expression expression, Scope scope) {
+        return evaluator.evaluate(expression, scope, new Diagnostics());
+    }
+
     /** Reports a problem once, even where every instance of a block has it. */
     void report(Diagnostic diagnostic) {
         Diagnostic same = diagnostic.withValues(List.of());

@@ -5,7 +5,6 @@ import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -97,10 +96,12 @@ final class TopologyFiles {
             return Optional.of(source);
         } catch (NoSuchFileException missing) {
             diagnostics.add(Diagnostic.error("No such file", "There is no file or folder " + file + "."));
-        } catch (MalformedInputException notText) {
-            diagnostics.add(Diagnostic.error("Not UTF-8", "The file " + file + " is no UTF-8 text."));
+        } catch (UserFiles.NotText notText) {
+            diagnostics.add(Diagnostic.error(
+                    "Not UTF-8", "The file " + file + " is no UTF-8 text: " + notText.getMessage() + "."));
         } catch (IOException failure) {
-            diagnostics.add(Diagnostic.error("File cannot be read", "Reading " + file + " failed: " + failure + "."));
+            diagnostics.add(Diagnostic.error(
+                    "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(failure) + "."));
         }
         return Optional.empty();
     }

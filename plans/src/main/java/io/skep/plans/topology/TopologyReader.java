@@ -189,7 +189,7 @@ public final class TopologyReader {
 
     private Map<String, Setting> settings(
             Path folder, TopologyFiles found, Declarations declarations, Collection<Given> given) {
-        VariableFiles variables = new VariableFiles(declarations.variables().keySet(), found, diagnostics);
+        VariableFiles variables = new VariableFiles(declarations, found, diagnostics);
         variables.addEnvironment(environment);
         variables.addFolder(folder);
         variables.addGiven(given);
@@ -198,8 +198,7 @@ public final class TopologyReader {
 
     private Map<String, Setting> settings(
             Declarations declarations, Map<String, Value> known, Collection<Given> given) {
-        VariableFiles variables = new VariableFiles(
-                declarations.variables().keySet(), new TopologyFiles(files, diagnostics), diagnostics);
+        VariableFiles variables = new VariableFiles(declarations, new TopologyFiles(files, diagnostics), diagnostics);
         variables.addEnvironment(environment);
         variables.addGiven(given);
         Map<String, Setting> settings = new TreeMap<>(variables.settings());

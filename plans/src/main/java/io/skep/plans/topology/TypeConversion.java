@@ -27,7 +27,10 @@ final class TypeConversion {
 
     private final Range place;
 
-    private TypeConversion(Range place) {
+    private final boolean sensitive;
+
+    private TypeConversion(Range place, boolean sensitive) {
+        this.sensitive = sensitive;
         this.place = place;
     }
 
@@ -36,7 +39,12 @@ final class TypeConversion {
      * left out.
      */
     static Value convert(Value value, TypeConstraint type, String path, Range place) {
-        return new TypeConversion(place).value(value, type, path);
+        return convert(value, type, path, place, false);
+    }
+
+    /** The same for a value that may be sensitive. The keys of its maps are then left out of messages. */
+    static Value convert(Value value, TypeConstraint type, String path, Range place, boolean sensitive) {
+        return new TypeConversion(place, sensitive).value(value, type, path);
     }
 
     private Value value(Value value, TypeConstraint type, String path) {
@@ -44,7 +52,7 @@ final class TypeConversion {
             return value;
         }
         if (value instanceof Secret secret) {
-            return new Secret(value(secret.inner(), type, path), secret.source());
+            return new Secret(convert(secret.inner(), type, path, place, true), secret.source());
         }
         return switch (type) {
             case TypeConstraint.Plain plain -> plain(value, plain, path);
@@ -110,8 +118,8 @@ final class TypeConversion {
             throw wrong(value, type, path);
         }
         TreeMap<String, Value> converted = new TreeMap<>();
-        entries.forEach(
-                (key, inner) -> converted.put(key, value(inner, element, path + "[" + ValueText.quoted(key) + "]")));
+        entries.forEach((key, inner) -> converted.put(
+                key, value(inner, element, path + "[" + (sensitive ? "..." : ValueText.quoted(key)) + "]")));
         List<Value> values = unified(List.copyOf(converted.values()), element, path);
         int next = 0;
         for (String key : entries.keySet()) {

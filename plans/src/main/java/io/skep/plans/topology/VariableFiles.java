@@ -4,16 +4,21 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.data.BlockShapes;
+import io.skep.plans.text.data.DocumentReader;
 import io.skep.plans.text.hcl.Parsing;
 import io.skep.plans.text.syntax.Attribute;
 import io.skep.plans.text.syntax.Block;
+import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Literal;
 import io.skep.plans.text.syntax.ObjectConstructor;
 import io.skep.plans.text.syntax.ObjectEntry;
 import io.skep.plans.text.value.Spelling;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,8 +36,20 @@ final class VariableFiles {
     private final Diagnostics diagnostics;
     private final Map<String, Setting> settings = new TreeMap<>();
 
+    private final boolean sensitive;
+
+    /** Creates one that assumes that its files hold sensitive values. */
     VariableFiles(Set<String> declared, TopologyFiles files, Diagnostics diagnostics) {
+        this(declared, true, files, diagnostics);
+    }
+
+    VariableFiles(Declarations declarations, TopologyFiles files, Diagnostics diagnostics) {
+        this(declarations.variables().keySet(), declarations.hasSensitiveVariable(), files, diagnostics);
+    }
+
+    private VariableFiles(Set<String> declared, boolean sensitive, TopologyFiles files, Diagnostics diagnostics) {
         this.declared = declared;
+        this.sensitive = sensitive;
         this.files = files;
         this.diagnostics = diagnostics;
     }
@@ -79,35 +96,45 @@ final class VariableFiles {
 
     private void addFile(Path file) {
         files.variables(file).ifPresent(source -> {
-            if (source.text().stripLeading().startsWith("{")) {
-                addObject(source);
-            } else {
-                addBody(source);
-            }
+            Diagnostics syntax = new Diagnostics();
+            List<Attribute> attributes =
+                    source.text().stripLeading().startsWith("{") ? object(source, syntax) : body(source, syntax);
+            syntax.forEach(problem -> diagnostics.add(sensitive ? problem.redacted() : problem));
+            // After a syntax error, part of a sensitive value may have been taken for a name.
+            attributes.stream()
+                    .filter(attribute -> declared.contains(attribute.name()) || !(sensitive && syntax.hasErrors()))
+                    .forEach(this::add);
         });
     }
 
-    private void addBody(SourceFile source) {
-        var body = Parsing.parseHcl(source, diagnostics).body();
+    private List<Attribute> body(SourceFile source, Diagnostics syntax) {
+        var body = Parsing.parseHcl(source, syntax).body();
         for (Block block : body.blocks()) {
             diagnostics.error("Unexpected block", "A file of variables holds attributes only.", block.header());
         }
-        body.attributes().forEach(this::add);
+        return body.attributes();
     }
 
-    /** JSON is written like an object of the language. */
-    private void addObject(SourceFile source) {
-        var expression = Parsing.parseExpression(source, diagnostics).orElse(null);
+    /** An object is JSON, or else an object of the language, which allows comments and trailing commas. */
+    private List<Attribute> object(SourceFile source, Diagnostics syntax) {
+        Diagnostics notJson = new Diagnostics();
+        Body json =
+                new DocumentReader(BlockShapes.NONE, notJson).readJson(source).body();
+        if (!notJson.hasErrors()) {
+            return json.attributes();
+        }
+        var expression = Parsing.parseExpression(source, syntax).orElse(null);
         if (!(expression instanceof ObjectConstructor object)) {
             if (expression != null) {
                 diagnostics.error(
                         "Invalid file of variables", "It must hold attributes or one object.", expression.range());
             }
-            return;
+            return List.of();
         }
+        List<Attribute> attributes = new ArrayList<>();
         for (ObjectEntry entry : object.entries()) {
             if (entry.key() instanceof Literal.Text name) {
-                add(new Attribute(name.value(), name.range(), entry.value(), entry.range()));
+                attributes.add(new Attribute(name.value(), name.range(), entry.value(), entry.range()));
             } else {
                 diagnostics.error(
                         "Invalid name",
@@ -115,6 +142,7 @@ final class VariableFiles {
                         entry.key().range());
             }
         }
+        return attributes;
     }
 
     private void add(Attribute attribute) {

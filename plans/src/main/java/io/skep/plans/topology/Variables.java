@@ -4,6 +4,7 @@ import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.data.BareNumbers;
 import io.skep.plans.text.eval.EvaluationFailure;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.hcl.Parsing;
@@ -39,6 +40,9 @@ final class Variables {
     private final Evaluation evaluation;
     private final SortedMap<String, Lazy<Value>> values = new TreeMap<>();
     private final SortedMap<String, List<Diagnostic>> refusals = new TreeMap<>();
+
+    /** Reported by {@link #check}, so that a partial reading, which stops at any diagnostic, does not get them. */
+    private final List<Diagnostic> warnings = new ArrayList<>();
 
     Variables(Map<String, Block> declared, Map<String, Setting> settings, ModulePlace place, Evaluation evaluation) {
         this.declared = declared;
@@ -79,6 +83,7 @@ final class Variables {
                 block.body().blocks("validation").forEach(rule -> validate(name, rule, scope));
             }
         });
+        warnings.forEach(evaluation::report);
     }
 
     /** A plan keeps the topology's text, so a secret that stands in it would stand in every saved plan. */
@@ -119,17 +124,23 @@ final class Variables {
             case Setting.Valued(Value value, Range range) -> computed(name, value, type, secret, range);
             case Setting.Written(Expression expression) ->
                 TypeConversion.convert(
-                        evaluated(expression), type, "var." + name, secret ? block.header() : expression.range());
+                        evaluated(name, expression, secret),
+                        type,
+                        "var." + name,
+                        secret ? block.header() : expression.range(),
+                        secret);
             case Setting.Passed(Expression expression, Scope scope) ->
                 TypeConversion.convert(
                         evaluation
-                                .value(secret ? Outputs.hidden(expression) : expression, scope)
+                                .value(secret ? Outputs.hidden(expression) : asTyped(expression, type), scope)
                                 .orElseThrow(EvaluationFailure::reported),
                         type,
                         place.full("var." + name),
-                        expression.range());
+                        expression.range(),
+                        secret);
             case Setting.Raw raw ->
-                TypeConversion.convert(raw(name, raw, type, block, secret), type, "var." + name, block.header());
+                TypeConversion.convert(
+                        raw(name, raw, type, block, secret), type, "var." + name, block.header(), secret);
         };
     }
 
@@ -140,7 +151,7 @@ final class Variables {
                     "\"var." + name + "\" is not sensitive, and the value given to it is.",
                     place);
         }
-        return TypeConversion.convert(Opaque.revealed(value), type, "var." + name, place);
+        return TypeConversion.convert(Opaque.revealed(value), type, "var." + name, place, secret);
     }
 
     /** Text is itself for a plain type; for a type with parts it is an expression. */
@@ -151,7 +162,7 @@ final class Variables {
         Diagnostics problems = new Diagnostics();
         return Parsing.parseExpression(new SourceFile(raw.from(), raw.text()), problems)
                 .filter(_ -> !problems.hasErrors())
-                .map(this::evaluated)
+                .map(expression -> evaluated(name, expression, secret))
                 .orElseThrow(() -> failure(
                         "Invalid value for variable",
                         "\"var." + name + "\" must be " + type.text() + ", and what " + raw.from()
@@ -166,7 +177,8 @@ final class Variables {
     private Value otherwise(String name, Block block, TypeConstraint type) {
         Attribute attribute = block.body().attribute("default").orElseThrow(() -> missing(name, block));
         Expression expression = attribute.expression();
-        return TypeConversion.convert(evaluated(expression), type, "var." + name, expression.range());
+        return TypeConversion.convert(
+                evaluated(name, asTyped(expression, type), false), type, "var." + name, expression.range(), false);
     }
 
     private EvaluationFailure missing(String name, Block block) {
@@ -183,9 +195,46 @@ final class Variables {
                         block.header()));
     }
 
-    /** Values of variables are written without references. */
-    private Value evaluated(Expression expression) {
-        return evaluation.value(expression, Scope.EMPTY).orElseThrow(EvaluationFailure::reported);
+    /** Values of variables are written without references. What is wrong with a sensitive one would quote it. */
+    private Value evaluated(String name, Expression expression, boolean secret) {
+        if (!secret) {
+            return evaluation.value(expression, Scope.EMPTY).orElseThrow(EvaluationFailure::reported);
+        }
+        return evaluation
+                .quietValue(expression, Scope.EMPTY)
+                .orElseThrow(() -> failure(
+                        "Invalid value for variable",
+                        "The value of \"var." + name
+                                + "\" cannot be evaluated. Details are not shown, because the variable is"
+                                + " sensitive. Put a string in double quotes, and write \"$${\" for a literal \"${\".",
+                        expression.range()));
+    }
+
+    private Expression asTyped(Expression expression, TypeConstraint type) {
+        return switch (type) {
+            case TypeConstraint.Plain plain -> {
+                if (plain == TypeConstraint.Plain.ANY) {
+                    BareNumbers.warn(expression, warnings::add);
+                }
+                yield BareNumbers.asTyped(expression, _ -> plain == TypeConstraint.Plain.STRING);
+            }
+            case TypeConstraint.ListOf(TypeConstraint element) ->
+                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+            case TypeConstraint.SetOf(TypeConstraint element) ->
+                BareNumbers.inItems(expression, (_, item) -> asTyped(item, element));
+            case TypeConstraint.MapOf(TypeConstraint element) ->
+                BareNumbers.inEntries(expression, (_, value) -> asTyped(value, element));
+            case TypeConstraint.TupleOf(List<TypeConstraint> elements) ->
+                BareNumbers.inItems(
+                        expression,
+                        (index, item) -> index < elements.size() ? asTyped(item, elements.get(index)) : item);
+            case TypeConstraint.ObjectOf object ->
+                BareNumbers.inEntries(
+                        expression,
+                        (key, value) -> Optional.ofNullable(object.members().get(key))
+                                .map(member -> asTyped(value, member.type()))
+                                .orElse(value));
+        };
     }
 
     private void validate(String name, Block rule, Scope scope) {

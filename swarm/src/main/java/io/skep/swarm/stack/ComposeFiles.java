@@ -15,7 +15,10 @@ final class ComposeFiles {
 
     private static final List<String> SECTIONS = List.of("services", "networks", "volumes", "secrets", "configs");
 
+    private static final int MAX_FILES = 1000;
+
     private final Reading reading;
+    private int files;
 
     ComposeFiles(Reading reading) {
         this.reading = reading;
@@ -39,12 +42,26 @@ final class ComposeFiles {
                 reading.problems().error("Circular include", path + " includes itself in the end.", asked);
                 continue;
             }
+            files++;
+            if (files > MAX_FILES) {
+                if (files == MAX_FILES + 1) {
+                    reading.problems()
+                            .error(
+                                    "Too many files",
+                                    "A stack may read at most 1,000 Compose files, counting each include.",
+                                    asked);
+                }
+                break;
+            }
             List<String> longer = new ArrayList<>(chain);
             longer.add(path);
             Optional<Mapping> file = reading.compose(path, folder, variables, asked);
             if (file.isPresent()) {
                 Mapping whole = new Extends(reading, variables).of(file.get(), path);
                 Mapping own = included(whole, folder, variables, longer);
+                if (chain.isEmpty()) {
+                    new MergeDifferences(reading.differences()).check(model, own);
+                }
                 model = Merge.of(model, own, "");
             }
         }

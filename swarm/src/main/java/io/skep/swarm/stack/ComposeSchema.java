@@ -21,14 +21,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -43,6 +45,9 @@ final class ComposeSchema {
     /** What its own, relative name is relative to; nothing is fetched from there. */
     private static final String HOME = "https://compose-spec.io/schema/compose_spec.json";
 
+    private static final int MAX_ERRORS = 500;
+    private static final Set<String> FORM_KEYWORDS = Set.of("type", "oneOf", "anyOf");
+
     private ComposeSchema() {}
 
     private static final class Read {
@@ -52,6 +57,7 @@ final class ComposeSchema {
             // Its formats are Go's, so that those of the validator of the same names do not fit.
             SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                     .formatAssertionsEnabled(false)
+                    .locale(Locale.ENGLISH)
                     .build();
             try (InputStream text = ComposeSchema.class.getResourceAsStream("compose-spec.json")) {
                 return SchemaRegistry.withDefaultDialect(
@@ -65,31 +71,66 @@ final class ComposeSchema {
 
     /** Reports what does not fit. */
     static void check(Mapping model, Diagnostics problems) {
-        Map<Range, Error> told = new LinkedHashMap<>();
-        List<Error> errors = Read.SCHEMA.validate(json(model)).stream()
+        // Where the schema allows several forms, each of them fails. The error that got furthest names the cause.
+        SequencedMap<NodePath, List<Error>> byPath = Read.SCHEMA.validate(json(model)).stream()
                 .sorted(Comparator.comparingInt(
                         error -> -error.getInstanceLocation().getNameCount()))
-                .toList();
-        for (Error error : errors) {
-            Range place = place(model, error);
-            boolean detailed = told.keySet().stream()
-                    .anyMatch(other -> other.file().equals(place.file()) && within(told.get(other), error));
-            if (!detailed && told.putIfAbsent(place, error) == null) {
-                problems.add(diagnostic(error, place));
+                .limit(MAX_ERRORS)
+                .collect(Collectors.groupingBy(Error::getInstanceLocation, LinkedHashMap::new, Collectors.toList()));
+        Set<Range> reported = new HashSet<>();
+        byPath.forEach((path, errors) -> {
+            List<Error> causes = errors.stream()
+                    .filter(error -> !FORM_KEYWORDS.contains(error.getKeyword()))
+                    .toList();
+            boolean explained =
+                    byPath.keySet().stream().anyMatch(other -> !other.equals(path) && other.startsWith(path));
+            for (Error error : causes.isEmpty() && !explained ? List.of(errors.getFirst()) : causes) {
+                Range place = place(model, error);
+                if (reported.add(place)) {
+                    problems.add(diagnostic(error, causes.isEmpty() ? forms(errors) : cause(error), place));
+                }
             }
+        });
+    }
+
+    private static String forms(List<Error> errors) {
+        List<String> allowed = errors.stream()
+                .filter(error -> error.getKeyword().equals("type"))
+                .map(Error::getSchemaNode)
+                .flatMap(types -> types.isArray() ? types.values().stream() : Stream.of(types))
+                .map(type -> typeName(type.asString()))
+                .distinct()
+                .toList();
+        if (allowed.isEmpty()) {
+            return "is ambiguous: it matches several forms that the Compose Specification allows";
         }
+        JsonNode found = errors.getFirst().getInstanceNode();
+        return "must be " + String.join(" or ", allowed) + ", not "
+                + typeName(found.getNodeType().name().toLowerCase(Locale.ROOT))
+                + (allowed.contains("a string") && (found.isNumber() || found.isBoolean())
+                        ? ". Put the value in quotes"
+                        : "");
     }
 
-    /** Whether one error is about something inside what the other, outer one is about: the inner says more. */
-    private static boolean within(@Nullable Error inner, Error outer) {
-        return inner != null
-                && inner.getInstanceLocation().startsWith(outer.getInstanceLocation())
-                && (outer.getKeyword().endsWith("Of")
-                        || (outer.getKeyword().equals("type")
-                                && !inner.getInstanceLocation().equals(outer.getInstanceLocation())));
+    private static String typeName(String type) {
+        return switch (type) {
+            case "array" -> "a list";
+            case "object" -> "a mapping";
+            case "integer" -> "a whole number";
+            case "null" -> "empty";
+            default -> "a " + type;
+        };
     }
 
-    private static Diagnostic diagnostic(Error error, Range place) {
+    private static String cause(Error error) {
+        return switch (error.getKeyword()) {
+            case "uniqueItems" -> "has the same item twice";
+            case "required" -> "is missing the key \"" + error.getProperty() + "\"";
+            default -> error.getMessage().replaceFirst("^\\W+", "");
+        };
+    }
+
+    private static Diagnostic diagnostic(Error error, String cause, Range place) {
         String path = error.getInstanceLocation()
                 .toString()
                 .replaceFirst("^[$/.]+", "")
@@ -103,12 +144,8 @@ final class ComposeSchema {
                     place);
             return Spelling.hint(key, names()).map(unknown::withHint).orElse(unknown);
         }
-        String said = error.getMessage().replaceFirst("^\\W+", "");
         return Diagnostic.error(
-                "Invalid Compose file",
-                (path.isEmpty() ? "" : "\"" + path + "\": ")
-                        + said.substring(0, 1).toLowerCase(Locale.ROOT) + said.substring(1) + ".",
-                place);
+                "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", place);
     }
 
     /** The keys of services and of what stands around them. */
@@ -166,16 +203,13 @@ final class ComposeSchema {
             case NOTHING -> values.nullNode();
             case TRUTH -> values.booleanNode(scalar.text().equalsIgnoreCase("true"));
             case NUMBER -> number(scalar.text());
-            case TEXT -> values.stringNode(scalar.text());
+            case TEXT, TIMESTAMP -> values.stringNode(scalar.text());
         };
     }
 
     private static JsonNode number(String text) {
         JsonNodeFactory values = JsonNodeFactory.instance;
-        if (text.startsWith("0x") || text.startsWith("0o")) {
-            return values.numberNode(Long.parseLong(text.substring(2), text.startsWith("0x") ? 16 : 8));
-        }
-        BigDecimal number = new BigDecimal(text);
+        BigDecimal number = YamlNumber.parse(text).orElseThrow().value();
         return number.stripTrailingZeros().scale() <= 0
                 ? values.numberNode(number.toBigInteger())
                 : values.numberNode(number);

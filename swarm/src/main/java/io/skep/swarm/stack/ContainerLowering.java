@@ -43,7 +43,7 @@ final class ContainerLowering {
     private static void words(Written written, String key, String attribute) {
         written.service().get(key).ifPresent(value -> {
             Yaml.text(value)
-                    .map(ShellWords::split)
+                    .map(text -> split(written, text, value.range()))
                     .orElseGet(() -> Optional.of(Written.texts(value)))
                     .ifPresentOrElse(
                             words -> written.draft().put(attribute, Values.texts(words), key, written.place(key)),
@@ -54,11 +54,26 @@ final class ContainerLowering {
         });
     }
 
+    private static Optional<List<String>> split(Written written, String command, Range place) {
+        Optional<List<String>> words = ShellWords.split(command);
+        Optional<List<String>> withComments = ShellWords.splitWithComments(command);
+        if (words.isPresent() && !words.equals(withComments)) {
+            written.stack()
+                    .reading()
+                    .differences()
+                    .warn(
+                            "skep keeps a word that starts with \"#\", as docker compose does, while docker stack deploy drops the"
+                                    + " rest of the line. Quote the word, or remove the comment.",
+                            place);
+        }
+        return words.or(() -> withComments);
+    }
+
     /** The engine's names of capabilities begin with CAP_, people's mostly do not. */
     private static void capabilities(Written written, String key) {
         written.service().get(key).ifPresent(value -> {
             List<String> names = Written.texts(value).stream()
-                    .map(name -> name.toUpperCase(Locale.ROOT))
+                    .map(name -> name.strip().toUpperCase(Locale.ROOT))
                     .map(name -> name.equals("ALL") || name.startsWith("CAP_") ? name : "CAP_" + name)
                     .toList();
             written.draft().put(key, Values.texts(names), key, written.place(key));
@@ -81,7 +96,9 @@ final class ContainerLowering {
     /** {@code NAME:ADDRESS} and {@code NAME=ADDRESS}, or a mapping of names to one or several addresses. */
     private static void hosts(Written written) {
         written.service().get("extra_hosts").ifPresent(value -> {
-            List<String> hosts = Written.texts(Merge.hosts(value));
+            List<String> hosts = Written.texts(Merge.hosts(value)).stream()
+                    .map(host -> host.replaceFirst(":\\[(.+)]$", ":$1"))
+                    .toList();
             written.draft().put("hosts", Values.texts(hosts), "extra_hosts", written.place("extra_hosts"));
         });
     }

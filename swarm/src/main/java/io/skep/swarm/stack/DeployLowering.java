@@ -5,6 +5,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.Yaml.Mapping;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,10 +27,19 @@ final class DeployLowering {
         Mapping deploy = written.service().mapping("deploy");
         Draft draft = written.draft();
         Written.scalar(deploy, "mode", "deploy.mode", draft, "mode");
-        Written.scalar(deploy, "endpoint_mode", "deploy.endpoint_mode", draft, "endpoint_mode");
+        deploy.text("endpoint_mode")
+                .ifPresent(mode -> draft.put(
+                        "endpoint_mode",
+                        Values.text(mode.toLowerCase(Locale.ROOT)),
+                        "deploy.endpoint_mode",
+                        deploy.place("endpoint_mode")));
         Written.scalar(deploy, "replicas", "deploy.replicas", draft, "replicas");
         if (deploy.text("replicas").isEmpty()) {
             written.scalar("scale", "replicas");
+        }
+        if (deploy.text("mode").filter("replicated-job"::equals).isPresent()) {
+            // docker stack deploy runs all tasks of a job at once.
+            Written.scalar(deploy, "replicas", "deploy.replicas", draft, "max_concurrent");
         }
         block(written, deploy, "update_config", "update", ROLLOUT);
         block(written, deploy, "rollback_config", "rollback", ROLLOUT);

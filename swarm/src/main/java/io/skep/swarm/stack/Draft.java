@@ -79,6 +79,11 @@ final class Draft {
         return Optional.of(inner);
     }
 
+    /** Whether an attribute or nested block of this name is set. */
+    boolean has(String name) {
+        return values.containsKey(name) || blocks.containsKey(name);
+    }
+
     /** Whether one of the nested blocks of a name that are begun says this. */
     boolean holds(String block, String name, Value value) {
         return blocks.getOrDefault(block, List.of()).stream().anyMatch(each -> value.equals(each.values.get(name)));

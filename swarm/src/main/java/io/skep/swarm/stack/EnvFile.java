@@ -20,63 +20,108 @@ final class EnvFile {
     private static final Pattern BEGINNING =
             Pattern.compile("[ \\t]*(?:export[ \\t]+)?([^\\s=:]+)[ \\t]*(?:[=:][ \\t]*)?");
 
-    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
 
     /**
      * The content of a file.
      *
      * @param unsetLines the lines that refer to a variable that is not set
      * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads differently
+     * @param inherited the variables whose last line is their name alone
+     * @param expanded the names that values refer to
      */
-    record Parsed(SequencedMap<String, String> variables, Set<Integer> unsetLines, Set<Integer> interpretedLines) {}
+    record Parsed(
+            SequencedMap<String, String> variables,
+            Set<Integer> unsetLines,
+            Set<Integer> interpretedLines,
+            Set<String> inherited,
+            Set<String> expanded) {}
+
+    private static final int MAX_VARIABLES = 100_000;
 
     private final String text;
     private final Function<String, Optional<String>> around;
     private final SequencedMap<String, String> found = new LinkedHashMap<>();
     private final Set<Integer> unsetLines = new TreeSet<>();
     private final Set<Integer> interpretedLines = new TreeSet<>();
+    private final Set<String> inherited = new TreeSet<>();
+    private final Set<String> expanded = new TreeSet<>();
+    private final Function<String, Optional<String>> earlier;
+    private long length;
     private int at;
     private int lineNumber = 1;
 
-    private EnvFile(String text, Function<String, Optional<String>> around) {
+    private EnvFile(
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier) {
         this.text = text.replace("\r\n", "\n");
         this.around = around;
+        this.earlier = earlier;
     }
 
-    /** The variables of a file, in its order. Fails with a sentence that names a line and no value. */
-    static Parsed read(String text, Function<String, Optional<String>> around) throws Wrong {
-        EnvFile file = new EnvFile(text, around);
-        while (file.at < file.text.length()) {
-            int start = file.at;
-            file.line();
-            String consumed = file.text.substring(start, Math.min(file.at, file.text.length()));
-            file.lineNumber +=
-                    (int) consumed.chars().filter(each -> each == '\n').count();
-        }
-        return new Parsed(file.found, file.unsetLines, file.interpretedLines);
+    /**
+     * The variables of a file, in its order. Fails with a sentence that names a line and no value.
+     *
+     * @param earlier the variables of the files before this one, which values may refer to
+     */
+    static Parsed read(
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier)
+            throws Wrong {
+        return new EnvFile(text, around, earlier).parse(false);
     }
 
     /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
-    static SequencedMap<String, String> raw(String text, Function<String, Optional<String>> around) {
-        SequencedMap<String, String> found = new LinkedHashMap<>();
-        text.lines().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(line -> {
-            int equals = line.indexOf('=');
-            if (equals >= 0) {
-                found.put(line.substring(0, equals), line.substring(equals + 1));
-            } else {
-                around.apply(line.strip()).ifPresent(value -> found.put(line.strip(), value));
-            }
-        });
-        return found;
+    static Parsed raw(String text, Function<String, Optional<String>> around) throws Wrong {
+        return new EnvFile(text, around, _ -> Optional.empty()).parse(true);
     }
 
-    private void line() throws Wrong {
-        int end = endOfLine(at);
-        String line = text.substring(at, end);
-        if (line.isBlank() || line.strip().startsWith("#")) {
-            at = end + 1;
-            return;
+    private Parsed parse(boolean raw) throws Wrong {
+        while (at < text.length()) {
+            int start = at;
+            int end = endOfLine(at);
+            String line = text.substring(at, end).stripLeading();
+            if (line.isEmpty() || line.startsWith("#")) {
+                at = end + 1;
+            } else if (raw) {
+                rawLine(line);
+                at = end + 1;
+            } else {
+                line(line, end);
+            }
+            if (found.size() > MAX_VARIABLES) {
+                throw new Wrong("A file may hold at most 100,000 variables.");
+            }
+            for (int index = start; index < Math.min(at, text.length()); index++) {
+                lineNumber += text.charAt(index) == '\n' ? 1 : 0;
+            }
         }
+        return new Parsed(found, unsetLines, interpretedLines, inherited, expanded);
+    }
+
+    private void rawLine(String line) throws Wrong {
+        int equals = line.indexOf('=');
+        if (equals == 0) {
+            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+        }
+        if (equals < 0) {
+            inherit(line.strip());
+        } else {
+            set(line.substring(0, equals), line.substring(equals + 1));
+        }
+    }
+
+    private void inherit(String name) {
+        around.apply(name).ifPresent(value -> {
+            found.put(name, value);
+            inherited.add(name);
+        });
+    }
+
+    private void set(String name, String value) {
+        found.put(name, value);
+        inherited.remove(name);
+    }
+
+    private void line(String line, int end) throws Wrong {
         Matcher beginning = BEGINNING.matcher(text).region(at, end);
         if (!beginning.lookingAt()) {
             throw new Wrong("Line " + lineNumber + " is not NAME=text.");
@@ -88,11 +133,11 @@ final class EnvFile {
             if (at < end) {
                 throw new Wrong("Line " + lineNumber + " is not NAME=text.");
             }
-            around.apply(name).ifPresent(value -> found.put(name, value));
+            inherit(name);
         } else {
             String value = value(end);
-            found.put(name, value);
-            if (!line.stripLeading().equals(name + "=" + value)) {
+            set(name, value);
+            if (!line.equals(name + "=" + value)) {
                 interpretedLines.add(lineNumber);
             }
         }
@@ -116,7 +161,7 @@ final class EnvFile {
             return first == '\'' ? inner : filled(unescaped(inner));
         }
         String plain = text.substring(at, end);
-        int comment = plain.startsWith("#") && Character.isWhitespace(text.charAt(at - 1)) ? 0 : plain.indexOf(" #");
+        int comment = plain.indexOf(" #");
         return filled((comment < 0 ? plain : plain.substring(0, comment)).strip());
     }
 
@@ -132,20 +177,39 @@ final class EnvFile {
     }
 
     private String filled(String plain) throws Wrong {
-        Function<String, Optional<String>> all =
-                name -> around.apply(name).or(() -> Optional.ofNullable(found.get(name)));
-        return new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
+        Function<String, Optional<String>> all = name -> {
+            expanded.add(name);
+            return around.apply(name)
+                    .or(() -> Optional.ofNullable(found.get(name)))
+                    .or(() -> earlier.apply(name));
+        };
+        String value;
+        try {
+            value = new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
+        } catch (Wrong wrong) {
+            throw new Wrong("Line " + lineNumber + ": " + wrong.words());
+        }
+        length += value.length();
+        if (length > Interpolation.MAX_TOTAL) {
+            throw Interpolation.tooMuch();
+        }
+        return value;
     }
 
     private static String unescaped(String inner) {
         return ESCAPE.matcher(inner)
                 .replaceAll(escape -> Matcher.quoteReplacement(
                         switch (escape.group(1)) {
+                            case "a" -> "\007";
+                            case "b" -> "\b";
+                            case "f" -> "\f";
+                            case "v" -> "\013";
                             case "n" -> "\n";
                             case "r" -> "\r";
                             case "t" -> "\t";
                             case "$" -> "$$";
-                            default -> escape.group(1);
+                            case "\"", "\\" -> escape.group(1);
+                            default -> Character.toString(Integer.parseInt(escape.group(1), 8));
                         }));
     }
 

@@ -5,55 +5,122 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.Reading.EnvFormat;
 import io.skep.swarm.stack.Yaml.Mapping;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The environment of a service: its files in their order, then what is written; a name alone has the value it has around. */
 final class EnvironmentLowering {
 
-    private EnvironmentLowering() {}
+    private static final Value EMPTY = Values.text("");
+
+    private final Written written;
+    private final Variables variables;
+    private final DeployDifferences differences;
+    private final Map<String, Value> environment = new TreeMap<>();
+
+    /** Where the {@code env_file} that set a variable is named. */
+    private final Map<String, Range> fromFile = new TreeMap<>();
+
+    private EnvironmentLowering(Written written) {
+        this.written = written;
+        this.variables = written.stack().variables();
+        this.differences = written.stack().reading().differences();
+    }
 
     static void lower(Written written) {
-        Map<String, Value> environment = new TreeMap<>();
-        written.service()
-                .get("env_file")
-                .ifPresent(files -> Yaml.items(files).forEach(file -> environment.putAll(file(written, file))));
-        written.service().get("environment").map(Merge::dictionary).ifPresent(value -> {
-            if (value instanceof Mapping mapping) {
-                mapping.entries().forEach((name, entry) -> {
-                    if (Yaml.nothing(entry.value())) {
-                        written.stack().variables().value(name).ifPresent(around -> environment.put(name, around));
-                    } else {
-                        environment.put(
-                                name, Values.text(Yaml.text(entry.value()).orElse("")));
-                    }
-                });
-            }
-        });
+        EnvironmentLowering lowering = new EnvironmentLowering(written);
+        written.service().get("env_file").map(Yaml::items).orElse(List.of()).forEach(lowering::file);
+        if (written.service().get("environment").map(Merge::dictionary).orElse(null) instanceof Mapping mapping) {
+            mapping.entries().forEach(lowering::entry);
+        }
         Range place = written.place(written.service().get("environment").isPresent() ? "environment" : "env_file");
-        if (!environment.isEmpty()) {
-            written.draft().put("env", Written.entries(environment), "environment", place);
+        if (!lowering.environment.isEmpty()) {
+            written.draft().put("env", Written.entries(lowering.environment), "environment", place);
         }
     }
 
-    private static Map<String, Value> file(Written written, Yaml file) {
-        String path = file instanceof Mapping mapping
-                ? mapping.text("path").orElse("")
-                : Yaml.text(file).orElse("");
-        boolean required = !(file instanceof Mapping mapping)
-                || !mapping.text("required").filter("false"::equals).isPresent();
-        boolean raw = file instanceof Mapping mapping
-                && mapping.text("format").filter("raw"::equals).isPresent();
-        Map<String, Value> found = new TreeMap<>();
+    private void entry(String name, Yaml.Entry entry) {
+        Optional<String> text = Yaml.text(entry.value());
+        Optional<Value> value = text.<Value>map(Values::text).or(() -> inherited(name, entry.place()));
+        warnIfMergedDifferently(name, value, entry.place());
+        text.ifPresent(found -> warnIfEmpty(name, found, entry.place()));
+        value.ifPresentOrElse(found -> environment.put(name, found), () -> environment.remove(name));
+    }
+
+    private void warnIfMergedDifferently(String name, Optional<Value> value, Range place) {
+        Range file = fromFile.get(name);
+        if (file != null
+                && differences.isInLaterFile(file, place)
+                && !value.equals(Optional.ofNullable(environment.get(name)))) {
+            differences.warn(
+                    "skep prefers this value of " + name + " to that of the env_file in " + file.file()
+                            + ", as docker compose does, while docker stack deploy prefers the later Compose file.",
+                    place);
+        }
+        boolean overrides = differences.isOverride(place)
+                || (file != null && differences.isInLaterFile(place, file) && !EMPTY.equals(environment.get(name)));
+        if (overrides && value.orElse(EMPTY).equals(EMPTY)) {
+            differences.warn(
+                    "skep clears " + name
+                            + ", as docker compose does, while docker stack deploy keeps the value of the earlier"
+                            + " file when the later is empty or not set.",
+                    place);
+        }
+    }
+
+    private Optional<Value> inherited(String name, Range place) {
+        if (variables.isFromFile(name)) {
+            differences.usedDotEnv(name, place);
+        }
+        return variables.value(name);
+    }
+
+    private void warnIfEmpty(String name, String text, Range place) {
+        if (text.isEmpty() && !variables.process().getOrDefault(name, "").isEmpty()) {
+            differences.warn(
+                    "skep sets " + name
+                            + " to the empty string, as docker compose does, while docker stack deploy replaces an"
+                            + " empty value with that of your shell. To inherit the value, write the name without \"=\".",
+                    place);
+        }
+    }
+
+    private void file(Yaml file) {
+        Mapping options = file instanceof Mapping mapping
+                ? mapping
+                : new Mapping(Map.of("path", new Yaml.Entry(file.range(), file)), file.range());
+        Range place = file.range();
         written.stack()
                 .reading()
                 .variables(
-                        path,
-                        raw ? EnvFormat.RAW : EnvFormat.SERVICE,
-                        required,
-                        written.stack().variables(),
-                        file.range())
-                .ifPresent(variables -> variables.forEach((name, text) -> found.put(name, Values.text(text))));
-        return found;
+                        options.text("path").orElse(""),
+                        options.text("format").filter("raw"::equals).isPresent() ? EnvFormat.RAW : EnvFormat.SERVICE,
+                        options.text("required").filter("false"::equals).isEmpty(),
+                        variables,
+                        name -> environment.get(name) instanceof Value.Text(String text)
+                                ? Optional.of(text)
+                                : Optional.empty(),
+                        place)
+                .filter(parsed -> hidesSecrets(written, parsed.expanded(), place))
+                .ifPresent(parsed -> parsed.variables().forEach((name, text) -> {
+                    warnIfEmpty(name, text, place);
+                    Optional<Value> around =
+                            parsed.inherited().contains(name) ? inherited(name, place) : Optional.empty();
+                    Value value = around.orElseGet(() -> Values.text(text));
+                    warnIfMergedDifferently(name, Optional.of(value), place);
+                    environment.put(name, value);
+                    fromFile.put(name, place);
+                }));
+    }
+
+    /** Whether none of the variables that a file copies into text is sensitive. Reports those that are. */
+    static boolean hidesSecrets(Written written, Set<String> copied, Range place) {
+        List<String> sensitive =
+                copied.stream().filter(written.stack().variables()::secret).toList();
+        sensitive.forEach(name -> written.stack().reading().problems().add(Interpolated.sensitiveInText(name, place)));
+        return sensitive.isEmpty();
     }
 }

@@ -14,6 +14,8 @@ final class Extends {
 
     private static final String KEY = "extends";
 
+    private static final int MAX_DEPTH = 100;
+
     private final Reading reading;
     private final Variables variables;
 
@@ -54,6 +56,11 @@ final class Extends {
         if (longer.contains(otherPath.orElse(path) + ": " + otherName)) {
             reading.problems()
                     .error("Circular extends", "The service " + otherName + " extends itself in the end.", place);
+            return rest;
+        }
+        if (longer.size() > MAX_DEPTH) {
+            reading.problems()
+                    .error("Nested too deeply", "A chain of extends may be at most 100 services long.", place);
             return rest;
         }
         Optional<Mapping> other = otherPath.isEmpty()

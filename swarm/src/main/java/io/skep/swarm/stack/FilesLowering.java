@@ -37,13 +37,14 @@ final class FilesLowering {
                         .put("source", reference.get(), "source", place)
                         .put("target", Values.text(file.text("target").orElse(root + source)), "target", place);
                 Written.scalars(file, block.get(), "uid", "gid");
-                file.get("mode").ifPresent(mode -> warnIfDecimal(written, section, mode));
-                file.get("mode").ifPresent(mode -> block.get().put("mode", octal(mode), "mode", mode.range()));
+                file.get("mode")
+                        .ifPresent(mode -> block.get().put("mode", mode(written, section, mode), "mode", mode.range()));
             }
         }
     }
 
-    private static void warnIfDecimal(Written written, String section, Yaml mode) {
+    /** Returns a file mode in octal digits. Warns about a decimal number that looks like an octal mode. */
+    static Value mode(Written written, String section, Yaml mode) {
         if (mode instanceof Scalar scalar
                 && scalar.kind() == Kind.NUMBER
                 && scalar.text().matches("[1-7][0-7]{2,3}")) {
@@ -54,6 +55,7 @@ final class FilesLowering {
                             .formatted(scalar.text(), Integer.parseInt(scalar.text()), scalar.text()),
                     mode.range());
         }
+        return octal(mode);
     }
 
     /** How a spec refers to a secret or config that the service names by its key; where the file has none that is reported. */
@@ -70,9 +72,10 @@ final class FilesLowering {
     /** Permissions in four octal digits: a number is octal where it begins with a zero, text always is. */
     static Value octal(Yaml mode) {
         String text = Yaml.text(mode).orElse("");
-        boolean decimal =
-                mode instanceof Scalar scalar && scalar.kind() == Kind.NUMBER && text.matches("[1-9]\\d{0,8}");
-        String digits = decimal ? Integer.toOctalString(Integer.parseInt(text)) : text.replaceFirst("^0o", "");
+        String digits = YamlNumber.parse(text)
+                .filter(number -> number.integer() && mode instanceof Scalar scalar && scalar.kind() == Kind.NUMBER)
+                .map(number -> number.value().toBigInteger().toString(8))
+                .orElseGet(() -> text.replaceFirst("^0o", ""));
         return Values.text(
                 digits.length() < 4 && digits.matches("[0-7]+")
                         ? "%4s".formatted(digits).replace(' ', '0')

@@ -32,7 +32,9 @@ final class Interpolation {
 
     private static final int MAX_DEPTH = 100;
     private static final int MAX_GROWTH = 1 << 20;
-    private static final int MAX_QUOTED = 40;
+
+    /** The length of all expanded values of one file. */
+    static final int MAX_TOTAL = 32 << 20;
 
     private final Function<String, Optional<String>> variables;
     private final Consumer<String> unset;
@@ -44,6 +46,10 @@ final class Interpolation {
     Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
         this.variables = variables;
         this.unset = unset;
+    }
+
+    static Wrong tooMuch() {
+        return new Wrong("With their variables expanded, the values of a file may hold at most 32 MiB.");
     }
 
     /** The text with its variables filled in. */
@@ -104,8 +110,7 @@ final class Interpolation {
             return plain(name);
         }
         if (!operation.lookingAt()) {
-            String quoted = rest.length() > MAX_QUOTED ? rest.substring(0, MAX_QUOTED) + "..." : rest;
-            throw new Wrong("In \"${" + name + quoted + "}\" must come one of :- - :? ? :+ + after the name.");
+            throw new Wrong("The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +.");
         }
         String word = rest.substring(operation.end());
         boolean emptyCounts = operation.group().length() == 2;

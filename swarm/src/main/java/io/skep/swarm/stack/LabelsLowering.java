@@ -35,7 +35,11 @@ final class LabelsLowering {
                             Reading.EnvFormat.INTERPOLATION,
                             true,
                             written.stack().variables(),
+                            _ -> Optional.empty(),
                             file.range())
+                    .filter(parsed -> EnvironmentLowering.hidesSecrets(written, parsed.expanded(), file.range())
+                            && EnvironmentLowering.hidesSecrets(written, parsed.inherited(), file.range()))
+                    .map(EnvFile.Parsed::variables)
                     .map(Values::textEntries)
                     .orElse(Entries.NONE));
         }

@@ -107,6 +107,7 @@ final class Lowering {
         TmpfsLowering.lower(written);
         FilesLowering.lower(written);
         NetworksLowering.lower(written);
+        ServiceKeys.warnIfIgnoredByDocker(written);
         wait.ifPresent(text -> draft.put("wait", Values.text(text), "wait", item.place()));
         return resource(block, stack.names().address("service", name), draft.entries(), place);
     }

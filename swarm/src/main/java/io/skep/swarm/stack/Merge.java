@@ -6,11 +6,11 @@ import io.skep.swarm.stack.Yaml.Kind;
 import io.skep.swarm.stack.Yaml.Mapping;
 import io.skep.swarm.stack.Yaml.Merging;
 import io.skep.swarm.stack.Yaml.Scalar;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Merges what several files say, the later over the earlier; pure. Every value keeps the place it came from. */
@@ -90,22 +90,35 @@ final class Merge {
             return of(earlier, later, path);
         }
         if (before instanceof Items || after instanceof Items) {
-            List<Yaml> all = new ArrayList<>(Yaml.items(before));
-            Yaml.items(after).stream()
-                    .filter(item -> Yaml.text(item).isEmpty()
-                            || all.stream().noneMatch(other -> Yaml.text(other).equals(Yaml.text(item))))
-                    .forEach(all::add);
-            return new Items(all, after.range());
+            // A repeated item keeps its position, but takes the place in the later file.
+            SequencedMap<String, Yaml> all = new LinkedHashMap<>();
+            Stream.concat(Yaml.items(before).stream(), Yaml.items(after).stream())
+                    .forEach(item -> all.put(identity(item), item));
+            return new Items(List.copyOf(all.values()), after.range());
         }
         return after;
     }
 
-    private static boolean sameDriver(Yaml before, Yaml after) {
+    /** What a value says, regardless of where it is written. */
+    private static String identity(Yaml value) {
+        return switch (value) {
+            case Scalar scalar -> scalar.text();
+            case Items list -> list.items().stream().map(Merge::identity).collect(Collectors.joining("\0", "[", "]"));
+            case Mapping mapping ->
+                mapping.entries().entrySet().stream()
+                        .map(each ->
+                                each.getKey() + "\0" + identity(each.getValue().value()))
+                        .sorted()
+                        .collect(Collectors.joining("\0", "{", "}"));
+        };
+    }
+
+    static boolean sameDriver(Yaml before, Yaml after) {
         if (!(before instanceof Mapping earlier && after instanceof Mapping later)) {
             return false;
         }
-        Optional<String> driver = later.text("driver");
-        return driver.isEmpty() || earlier.text("driver").isEmpty() || driver.equals(earlier.text("driver"));
+        Optional<String> driver = later.text("driver").filter(name -> !name.isEmpty());
+        return driver.isEmpty() || earlier.text("driver").orElse("").isEmpty() || driver.equals(earlier.text("driver"));
     }
 
     /** A mapping, or a list of {@code NAME=text} as one; a name alone has no value. */
@@ -163,33 +176,17 @@ final class Merge {
     /** What tells two items of such a list apart. */
     private static String target(Yaml item, String key) {
         if (key.equals("ports")) {
-            return port(item);
+            // PortsLowering resolves the ports that overlap, because that takes expanding their ranges.
+            return identity(item);
         }
         String text = Yaml.text(item).orElse("");
         String target = item instanceof Mapping mapping
-                ? mapping.text("target").or(() -> mapping.text("source")).orElse("")
+                ? mapping.text("target")
+                        .filter(given -> !given.isEmpty())
+                        .or(() -> mapping.text("source"))
+                        .orElse("")
                 : key.equals("volumes") ? ShortVolume.parse(text).target() : text;
         String directory = key.equals("secrets") ? "/run/secrets/" : "/";
         return target.startsWith("/") ? target : directory + target;
-    }
-
-    /** Identifies a port in either syntax by its protocol and published port, or by its target if none is published. */
-    private static String port(Yaml item) {
-        if (item instanceof Mapping mapping) {
-            return port(
-                    mapping.text("published").orElse(""),
-                    mapping.text("target").orElse(""),
-                    mapping.text("protocol").orElse("tcp"));
-        }
-        String[] protocol = Yaml.text(item).orElse("").split("/", 2);
-        String[] parts = protocol[0].split(":", -1);
-        return port(
-                parts.length > 1 ? parts[parts.length - 2] : "",
-                parts[parts.length - 1],
-                protocol.length > 1 ? protocol[1] : "tcp");
-    }
-
-    private static String port(String published, String target, String protocol) {
-        return (published.isEmpty() || published.equals("0") ? ":" + target : published) + "/" + protocol;
     }
 }

@@ -22,7 +22,7 @@ enum MergeRule {
     DRIVER;
 
     private static final Set<String> DICTIONARIES =
-            Set.of("environment", "labels", "annotations", "sysctls", "args", "driver_opts", "storage_opt");
+            Set.of("environment", "labels", "annotations", "sysctls", "args", "driver_opts", "options", "storage_opt");
     private static final Map<String, MergeRule> IN_SERVICES = Map.of(
             "command", REPLACE,
             "entrypoint", REPLACE,

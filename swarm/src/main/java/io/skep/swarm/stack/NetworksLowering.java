@@ -10,12 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** The networks a service joins, in each of which it has its own short name; {@code default} where it names none. */
 final class NetworksLowering {
 
     /** The network of services that name none. */
     static final String DEFAULT = "default";
+
+    /** An engine starts no container that has an alias on one of these networks. */
+    private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private NetworksLowering() {}
 
@@ -48,7 +52,8 @@ final class NetworksLowering {
     }
 
     private static void join(Written written, String key, Address address, Mapping settings, Range place) {
-        List<String> aliases = new ArrayList<>(List.of(written.name()));
+        List<String> aliases =
+                new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(written.name()));
         settings.get("aliases").map(Written::texts).ifPresent(aliases::addAll);
         written.draft().block("network", "networks", place).ifPresent(network -> {
             network.put("source", Values.text(StackNames.reference(address)), "source", place)

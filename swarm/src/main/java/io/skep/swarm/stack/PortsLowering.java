@@ -1,123 +1,129 @@
 package io.skep.swarm.stack;
 
+import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.Yaml.Mapping;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Published ports, in both spellings: {@code "8080-8081:80-81/tcp"} and {@code target: 80}. */
 final class PortsLowering {
 
-    private static final Pattern SHORT =
-            Pattern.compile("(?:(\\[[^]]*]|[^:]*):)??(?:([0-9-]*):)?([0-9-]+)(?:/(\\w+))?");
-    private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
-
+    private static final int MAX_PORTS = 100_000;
     private static final String EVERY_ADDRESS = "A swarm publishes on every address of its nodes.";
     private static final Map<String, String> WITHOUT = Map.of(
             "app_protocol", "A swarm does not look into what goes through a port.",
             "host_ip", EVERY_ADDRESS,
             "name", "A swarm has no names for ports.");
 
-    private record Span(int first, int last) {
-        int length() {
-            return last - first + 1;
+    /** One port; {@code published} is 0 if the swarm chooses it. */
+    private record Port(int published, int target, String protocol, String mode, Range place) {
+
+        /** A swarm publishes a port once per protocol. */
+        String key() {
+            return (published == 0 ? ":" + target : published) + "/" + protocol;
         }
     }
 
     private PortsLowering() {}
 
-    static void lower(Written written) {
-        written.service().get("ports").map(Yaml::items).orElse(List.of()).forEach(port -> {
-            if (port instanceof Mapping mapping) {
-                one(written, mapping);
-            } else {
-                one(written, Yaml.text(port).orElse(""), port.range());
-            }
-        });
-    }
-
-    private static void one(Written written, Mapping port) {
-        written.stack().leftOut().tell(written.path("ports"), port, WITHOUT);
-        Optional<Span> published =
-                port.text("published").filter(text -> !text.isEmpty()).flatMap(PortsLowering::span);
-        Optional<Span> target = port.text("target").flatMap(PortsLowering::span);
-        if (target.isEmpty()
-                || port.text("published").filter(text -> !text.isEmpty()).isPresent() != published.isPresent()) {
-            written.wrong("ports", "A port is a number such as 8080.", port.range());
-            return;
-        }
-        if (published.isPresent() && published.get().length() != target.get().length()) {
-            written.leftOut(
-                    "ports.published", "A swarm takes no port out of a range. Name one.", port.place("published"));
-            published = Optional.empty();
-        }
-        publish(
-                written,
-                target.get(),
-                published,
-                port.text("protocol").orElse("tcp"),
-                port.text("mode").orElse("ingress"),
-                port.range());
-    }
-
-    private static void one(Written written, String text, Range place) {
-        Matcher parts = SHORT.matcher(text);
-        Optional<Span> target = parts.matches() ? span(parts.group(3)) : Optional.empty();
-        if (target.isEmpty()) {
-            written.wrong("ports", "A port is written \"PUBLISHED:TARGET\", such as \"8080:80\".", place);
-            return;
-        }
-        if (parts.group(1) != null && !parts.group(1).isEmpty()) {
-            written.leftOut("ports.host_ip", EVERY_ADDRESS, place);
-        }
-        Optional<Span> published = Optional.ofNullable(parts.group(2)).flatMap(PortsLowering::span);
-        if (published.isEmpty() && parts.group(2) != null && !parts.group(2).isEmpty()) {
-            written.wrong("ports", "A published port is a number up to 65535, or an ascending range of them.", place);
-            return;
-        }
-        if (published.isPresent()
-                && target.get().length() > 1
-                && published.get().length() != target.get().length()) {
-            written.leftOut("ports", "A swarm takes no port out of a range. Name one.", place);
-            published = Optional.empty();
-        }
-        publish(
-                written,
-                target.get(),
-                published,
-                Optional.ofNullable(parts.group(4)).orElse("tcp"),
-                "ingress",
-                place);
-    }
-
-    private static void publish(
-            Written written, Span target, Optional<Span> published, String protocol, String mode, Range place) {
-        int count = Math.max(target.length(), published.map(Span::length).orElse(0));
-        for (int index = 0; index < count; index++) {
-            Optional<Draft> port = written.draft().block("port", "ports", place);
-            if (port.isPresent()) {
-                port.get()
-                        .put("target", Values.number(Math.min(target.first() + index, target.last())), "target", place)
-                        .put("protocol", Values.text(protocol), "protocol", place)
-                        .put("mode", Values.text(mode), "mode", place);
-                if (published.isPresent()) {
-                    port.get().put("published", Values.number(published.get().first() + index), "published", place);
+    /** Refuses a stack whose ranges expand to too many ports, before any of them is expanded. */
+    static boolean isWithinLimit(Mapping model, Diagnostics problems) {
+        long count = 0;
+        Mapping services = model.mapping("services");
+        for (String name : services.entries().keySet()) {
+            for (Yaml entry : entries(services.mapping(name))) {
+                count += PortRange.parse(entry).map(PortRange::count).orElse(0);
+                if (count > MAX_PORTS) {
+                    problems.error("Too many ports", "A stack may publish at most 100,000 ports.", entry.range());
+                    return false;
                 }
             }
         }
+        return true;
     }
 
-    private static Optional<Span> span(String text) {
-        Matcher range = RANGE.matcher(text);
-        if (!range.matches()) {
-            return Optional.empty();
+    private static List<Yaml> entries(Mapping service) {
+        return service.get("ports").map(Yaml::items).orElse(List.of());
+    }
+
+    static void lower(Written written) {
+        DeployDifferences differences = written.stack().reading().differences();
+        Map<String, Port> ports = new LinkedHashMap<>();
+        for (Yaml entry : entries(written.service())) {
+            for (Port port : expanded(written, entry)) {
+                Port other = ports.get(port.key());
+                if (other == null || !differences.isInLaterFile(other.place(), port.place())) {
+                    ports.put(port.key(), port);
+                }
+                if (other != null
+                        && other.target() != port.target()
+                        && other.place().file().equals(port.place().file())) {
+                    written.wrong("ports", "Port " + port.key() + " is published twice.", port.place());
+                    break;
+                }
+            }
         }
-        int first = Integer.parseInt(range.group(1));
-        int last = range.group(2) == null ? first : Integer.parseInt(range.group(2));
-        return first <= last && last <= 65_535 ? Optional.of(new Span(first, last)) : Optional.empty();
+        Set<Integer> published = new HashSet<>();
+        for (Port port : ports.values()) {
+            publish(written, port);
+            if (!published.add(port.published()) && differences.isMerged(written.name())) {
+                differences.warn(
+                        "skep publishes all ports, as docker compose does. When docker stack deploy merges files, it keeps only"
+                                + " one protocol of each published port, and only one of the ports that the swarm chooses.",
+                        port.place());
+            }
+        }
+    }
+
+    private static List<Port> expanded(Written written, Yaml entry) {
+        Range place = entry.range();
+        if (entry instanceof Mapping mapping) {
+            written.stack().leftOut().tell(written.path("ports"), mapping, WITHOUT);
+        }
+        PortRange range = PortRange.parse(entry).orElse(null);
+        if (range == null) {
+            written.wrong(
+                    "ports",
+                    entry instanceof Mapping
+                            ? "A port is a number up to 65535, such as 8080."
+                            : "A port is written \"PUBLISHED:TARGET\", such as \"8080:80\". Each is a number up to 65535, or an ascending range.",
+                    place);
+            return List.of();
+        }
+        if (!range.address().isEmpty()) {
+            if (!range.address().matches("[0-9.]+\\.[0-9]+|\\[?[0-9a-fA-F.]*:[0-9a-fA-F:.]*]?")) {
+                written.wrong("ports", "\"" + range.address() + "\" is not an IP address.", place);
+                return List.of();
+            }
+            written.leftOut("ports.host_ip", EVERY_ADDRESS, place);
+        }
+        if (range.published().first() != 0
+                && range.target().length() > 1
+                && range.published().length() != range.target().length()) {
+            written.wrong("ports", "The published range and the target range must have the same length.", place);
+            return List.of();
+        }
+        return IntStream.range(0, range.count())
+                .mapToObj(index -> new Port(
+                        range.published().at(index), range.target().at(index), range.protocol(), range.mode(), place))
+                .toList();
+    }
+
+    private static void publish(Written written, Port port) {
+        Range place = port.place();
+        written.draft().block("port", "ports", place).ifPresent(draft -> {
+            draft.put("target", Values.number(port.target()), "target", place)
+                    .put("protocol", Values.text(port.protocol()), "protocol", place)
+                    .put("mode", Values.text(port.mode()), "mode", place);
+            if (port.published() != 0) {
+                draft.put("published", Values.number(port.published()), "published", place);
+            }
+        });
     }
 }

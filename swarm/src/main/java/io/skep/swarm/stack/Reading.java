@@ -8,16 +8,13 @@ import io.skep.plans.text.UserFiles;
 import io.skep.plans.topology.Beside;
 import io.skep.swarm.stack.Yaml.Mapping;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the files of one stack, and reports what cannot be read where it is asked for. Used by one thread. */
@@ -30,9 +27,16 @@ final class Reading {
     private final Diagnostics problems;
     private final TreeSet<String> toldUnset = new TreeSet<>();
 
-    Reading(Beside beside, Diagnostics problems) {
+    private final DeployDifferences differences;
+
+    Reading(Beside beside, Diagnostics problems, DeployDifferences differences) {
         this.beside = beside;
         this.problems = problems;
+        this.differences = differences;
+    }
+
+    DeployDifferences differences() {
+        return differences;
     }
 
     Diagnostics problems() {
@@ -49,7 +53,7 @@ final class Reading {
         try {
             SourceFile file = beside.document(path);
             return YamlFile.read(file, problems)
-                    .map(read -> new Interpolated(variables, toldUnset, problems).of(read))
+                    .map(read -> new Interpolated(variables, toldUnset, problems, differences).of(read))
                     .map(new FilePaths(folder)::of);
         } catch (IOException failed) {
             unreadable(path, failed, asked);
@@ -67,15 +71,23 @@ final class Reading {
         RAW
     }
 
-    /** The variables of a file; empty where it cannot be read, which is an error only where it is required. */
-    Optional<SequencedMap<String, String>> variables(
-            String path, EnvFormat format, boolean required, Variables around, Range asked) {
+    /**
+     * The variables of a file; empty where it cannot be read, which is an error only where it is required.
+     *
+     * @param earlier the variables of the files before this one
+     */
+    Optional<EnvFile.Parsed> variables(
+            String path,
+            EnvFormat format,
+            boolean required,
+            Variables around,
+            Function<String, Optional<String>> earlier,
+            Range asked) {
         try {
             String text = decoded(path, asked);
-            if (format == EnvFormat.RAW) {
-                return Optional.of(EnvFile.raw(text, around::text));
-            }
-            EnvFile.Parsed parsed = EnvFile.read(text, around::text);
+            EnvFile.Parsed parsed = format == EnvFormat.RAW
+                    ? EnvFile.raw(text, around::text)
+                    : EnvFile.read(text, around::text, earlier);
             warn(
                     "Variable not set",
                     path,
@@ -91,7 +103,7 @@ final class Reading {
                                 + " docker stack deploy takes them literally. To do the same, set \"format: raw\".",
                         asked);
             }
-            return Optional.of(parsed.variables());
+            return Optional.of(parsed);
         } catch (NoSuchFileException missing) {
             if (required) {
                 unreadable(path, missing, asked);
@@ -99,7 +111,12 @@ final class Reading {
         } catch (IOException failed) {
             unreadable(path, failed, asked);
         } catch (Interpolation.Wrong wrong) {
-            problems.error("Wrong file of variables", path + ": " + wrong.words(), asked);
+            Diagnostic error = Diagnostic.error("Wrong file of variables", path + ": " + wrong.words(), asked);
+            problems.add(
+                    format == EnvFormat.SERVICE
+                            ? error.withHint(
+                                    "To take every line literally, as docker stack deploy does, set \"format: raw\".")
+                            : error);
         }
         return Optional.empty();
     }
@@ -108,12 +125,14 @@ final class Reading {
         byte[] bytes = beside.bytes(path);
         try {
             return UserFiles.decode(bytes);
-        } catch (CharacterCodingException invalid) {
-            problems.add(Diagnostic.warning(
+        } catch (UserFiles.NotText invalid) {
+            warn(
                     "File is not UTF-8",
-                    path + " has bytes that are not valid UTF-8, which are replaced. Save the file as UTF-8.",
-                    asked));
-            return new String(bytes, StandardCharsets.UTF_8);
+                    path,
+                    Set.of(invalid.line()),
+                    "bytes that are not valid UTF-8 are replaced. Save the file as UTF-8.",
+                    asked);
+            return UserFiles.decodeLeniently(bytes);
         }
     }
 
@@ -138,10 +157,11 @@ final class Reading {
     /** The variables of a file, each with where its value is to be had again. */
     Map<String, FileVariable> fileVariables(String path, boolean required, Variables around, Range asked) {
         Map<String, FileVariable> found = new TreeMap<>();
-        variables(path, EnvFormat.INTERPOLATION, required, around, asked)
+        variables(path, EnvFormat.INTERPOLATION, required, around, _ -> Optional.empty(), asked)
                 .ifPresent(read -> bytes(path, asked).ifPresent(bytes -> {
-                    String text = new String(bytes, StandardCharsets.UTF_8);
-                    read.forEach((name, value) -> found.put(name, FileVariable.of(path, text, name, value)));
+                    String text = UserFiles.decodeLeniently(bytes);
+                    read.variables()
+                            .forEach((name, value) -> found.put(name, new FileVariable(path, text, name, value)));
                 }));
         return found;
     }
@@ -159,8 +179,8 @@ final class Reading {
     private void unreadable(String path, IOException why, Range asked) {
         String detail = switch (why) {
             case NoSuchFileException _ -> "There is no file " + path + ".";
-            case MalformedInputException _ -> "The file " + path + " is no UTF-8 text.";
-            default -> "Reading " + path + " failed: " + why.getMessage() + ".";
+            case UserFiles.NotText invalid -> "The file " + path + " is no UTF-8 text: " + invalid.getMessage() + ".";
+            default -> "Reading " + path + " failed: " + UserFiles.reason(why) + ".";
         };
         problems.error("File cannot be read", detail, asked);
     }

@@ -93,6 +93,10 @@ final class ServiceKeys {
             "volumes",
             "working_dir");
 
+    /** The keys that {@code docker stack deploy} accepts without effect, and what they set here. */
+    private static final Map<String, String> IGNORED_BY_DOCKER = new TreeMap<>(Map.of(
+            "oom_score_adj", "oom_score_adj", "security_opt", "privileges", "shm_size", "mount", "tmpfs", "mount"));
+
     private ServiceKeys() {}
 
     private static Map<String, String> without() {
@@ -124,6 +128,28 @@ final class ServiceKeys {
         TreeSet<String> known = new TreeSet<>(LOWERED);
         known.addAll(WITHOUT.keySet());
         return known;
+    }
+
+    /** Warns about the keys that {@code docker stack deploy} accepts and ignores, but skep applies. */
+    static void warnIfIgnoredByDocker(Written written) {
+        IGNORED_BY_DOCKER.forEach((key, attribute) -> {
+            if (written.draft().has(attribute)
+                    && written.service()
+                            .get(key)
+                            .filter(value -> !Yaml.items(value).isEmpty())
+                            .isPresent()) {
+                written.stack()
+                        .reading()
+                        .differences()
+                        .warn(
+                                "skep applies \"" + key
+                                        + "\", as docker compose does, while docker stack deploy ignores it."
+                                        + (attribute.equals("mount")
+                                                ? " Both apply a mount of type tmpfs under \"volumes\"."
+                                                : ""),
+                                written.place(key));
+            }
+        });
     }
 
     /** Tells of the keys of a service that a swarm does not carry out. */

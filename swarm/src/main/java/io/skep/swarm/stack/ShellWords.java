@@ -11,13 +11,25 @@ final class ShellWords {
 
     /** Returns the words, or empty if a quote is not closed. */
     static Optional<List<String>> split(String text) {
+        return split(text, false);
+    }
+
+    /** Like {@link #split}, but a word that starts with {@code #} starts a comment, as in {@code docker stack deploy}. */
+    static Optional<List<String>> splitWithComments(String text) {
+        return split(text, true);
+    }
+
+    private static Optional<List<String>> split(String text, boolean comments) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean begun = false;
         char quote = 0;
         for (int at = 0; at < text.length(); at++) {
             char each = text.charAt(at);
-            if (each == '\\' && quote != '\'' && at + 1 < text.length()) {
+            if (comments && !begun && each == '#') {
+                int end = text.indexOf('\n', at);
+                at = end < 0 ? text.length() : end;
+            } else if (each == '\\' && quote != '\'' && at + 1 < text.length()) {
                 at++;
                 word.append(text.charAt(at));
                 begun = true;
@@ -26,7 +38,7 @@ final class ShellWords {
                 begun = true;
             } else if (quote != 0 && each == quote) {
                 quote = 0;
-            } else if (quote == 0 && Character.isWhitespace(each)) {
+            } else if (quote == 0 && " \t\r\n".indexOf(each) >= 0) {
                 if (begun) {
                     words.add(word.toString());
                     word.setLength(0);

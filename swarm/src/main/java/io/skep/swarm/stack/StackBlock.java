@@ -16,6 +16,7 @@ import io.skep.swarm.stack.Yaml.Mapping;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The block {@code stack "name" { compose = "..." }}: networks, secrets, configs and services that Compose files ask for. */
 public final class StackBlock implements BlockType {
@@ -83,15 +84,23 @@ public final class StackBlock implements BlockType {
                             item.written().getOrDefault("environment", item.place()));
             return List.of();
         }
-        Reading reading = new Reading(item.beside(), item.problems());
+        Reading reading = new Reading(item.beside(), item.problems(), new DeployDifferences(paths, item.problems()));
         Variables variables = reading.withDotEnv(
                 new Variables(environment, item.beside().environment(), Map.of()),
                 FilePaths.folder(paths.getFirst()),
                 asked);
-        Mapping files =
-                new ComposeValues(item.problems()).normalize(new ComposeFiles(reading).model(paths, variables, asked));
+        Mapping files = new ComposeValues(item.problems(), reading.differences())
+                .normalize(new ComposeFiles(reading).model(paths, variables, asked));
         ComposeSchema.check(files, item.problems());
-        if (item.problems().hasErrors()) {
+        if (!item.problems().hasErrors()
+                && Stream.of("services", "secrets", "configs").noneMatch(files.entries()::containsKey)) {
+            item.problems()
+                    .error(
+                            "Empty Compose file",
+                            "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.",
+                            files.range());
+        }
+        if (item.problems().hasErrors() || !PortsLowering.isWithinLimit(files, item.problems())) {
             return List.of();
         }
         LeftOut leftOut = new LeftOut(Values.boolOf(body, "strict").orElse(false), item.problems());

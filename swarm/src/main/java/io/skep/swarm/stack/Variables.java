@@ -31,6 +31,11 @@ record Variables(Entries block, Map<String, String> process, Map<String, FileVar
         return value(name).flatMap(value -> Values.textOf(Entries.NONE.with(name, value), name));
     }
 
+    /** Whether only {@code .env} sets a variable. */
+    boolean isFromFile(String name) {
+        return block.get(name) instanceof Value.Nothing && !process.containsKey(name) && file.containsKey(name);
+    }
+
     /** Whether a variable is secret. */
     boolean secret(String name) {
         return block.get(name) instanceof Secret;

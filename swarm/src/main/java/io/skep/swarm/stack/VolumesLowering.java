@@ -51,7 +51,7 @@ final class VolumesLowering {
             return;
         }
         volume.source().ifPresent(source -> source(written, mount.get(), type, source, place));
-        if (volume.options().contains("ro")) {
+        if (volume.options().lastIndexOf("ro") > volume.options().lastIndexOf("rw")) {
             mount.get().put("read_only", Values.bool(true), "read_only", place);
         }
         for (String option : volume.options()) {
@@ -99,7 +99,8 @@ final class VolumesLowering {
                 .ifPresent(from -> inner(mount, "tmpfs", place).ifPresent(inner -> {
                     Written.scalars(from, inner, "size");
                     from.get("mode")
-                            .ifPresent(mode -> inner.put("mode", FilesLowering.octal(mode), "mode", mode.range()));
+                            .ifPresent(mode -> inner.put(
+                                    "mode", FilesLowering.mode(written, "volumes.tmpfs", mode), "mode", mode.range()));
                 }));
     }
 
@@ -120,6 +121,9 @@ final class VolumesLowering {
 
     /** Begins a mount that a key of the service asks for. */
     static Optional<Draft> mount(Written written, String key, String type, String target, Range place) {
+        if (target.isEmpty()) {
+            written.wrong(key, "A mount needs a target, the path in the container.", place);
+        }
         Optional<Draft> mount = written.draft().block("mount", key, place);
         mount.ifPresent(draft -> draft.put("type", Values.text(type), "type", place)
                 .put("target", Values.text(target), "target", place));
@@ -132,7 +136,7 @@ final class VolumesLowering {
 
     private static void source(Written written, Draft mount, String type, String source, Range place) {
         if (type.equals("bind") || type.equals("npipe")) {
-            if (type.equals("bind") && !source.startsWith("/")) {
+            if (type.equals("bind") && !ShortVolume.isAbsolute(source)) {
                 ofThisMachine(written, source, place);
             }
             mount.put("source", Values.text(source), "source", place);

@@ -27,10 +27,11 @@ sealed interface Yaml {
         OVERRIDE
     }
 
-    /** The kinds of a scalar, by the core schema of YAML 1.2. */
+    /** The kinds of a scalar, as Docker's YAML parser resolves them. */
     enum Kind {
         TEXT,
         NUMBER,
+        TIMESTAMP,
         TRUTH,
         NOTHING
     }

@@ -3,6 +3,8 @@ package io.skep.swarm.stack;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.data.CodePoints;
+import io.skep.plans.text.data.YamlInput;
 import io.skep.swarm.stack.Yaml.Entry;
 import io.skep.swarm.stack.Yaml.Items;
 import io.skep.swarm.stack.Yaml.Kind;
@@ -19,8 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -40,10 +40,11 @@ final class YamlFile {
 
     private static final int DEEPEST = 100;
     private static final int MOST_ALIASED = 100_000;
+    private static final int MAX_VALUES = 250_000;
     private static final Pattern NOTHING = Pattern.compile("null|Null|NULL|~|");
     private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
-    private static final Pattern NUMBER =
-            Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?|0o[0-7]+|0x[0-9a-fA-F]+");
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d\\d?(\\.\\d+)?(Z|[-+]\\d\\d:\\d\\d)?)?");
     private static final String STRING = "tag:yaml.org,2002:str";
 
     private record Anchored(Yaml value, int size) {}
@@ -57,6 +58,7 @@ final class YamlFile {
     }
 
     private final SourceFile source;
+    private final CodePoints offsets;
     private final Diagnostics problems;
     private final Iterator<Event> events;
     private final Map<Anchor, Anchored> anchors = new HashMap<>();
@@ -65,21 +67,16 @@ final class YamlFile {
 
     private YamlFile(SourceFile source, Diagnostics problems, Iterator<Event> events) {
         this.source = source;
+        this.offsets = new CodePoints(source.text());
         this.problems = problems;
         this.events = events;
     }
 
     /** The outermost mapping of a file; empty where the file is none, which is reported. */
     static Optional<Mapping> read(SourceFile source, Diagnostics problems) {
-        LoadSettings settings = LoadSettings.builder()
-                .setLabel(source.name())
-                .setUseMarks(true)
-                .setCodePointLimit(Integer.MAX_VALUE)
-                .build();
         try {
-            Iterator<Event> events = new Parse(settings)
-                    .parseString(YamlTabs.asSpaces(source.text(), settings))
-                    .iterator();
+            Iterator<Event> events =
+                    YamlInput.events(source.name(), source.text()).iterator();
             Yaml root = new YamlFile(source, problems, events).root();
             if (root instanceof Mapping mapping) {
                 return Optional.of(mapping);
@@ -88,7 +85,7 @@ final class YamlFile {
                     "Invalid Compose file", "A Compose file is a mapping with the key \"services\".", root.range());
         } catch (MarkedYamlEngineException wrong) {
             Range place = wrong.getProblemMark()
-                    .map(mark -> range(source, mark, mark))
+                    .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
                     .orElseGet(() -> source.range(0, 0));
             problems.error("Invalid YAML", "It cannot be understood here: " + wrong.getProblem() + ".", place);
         } catch (YamlEngineException wrong) {
@@ -127,6 +124,9 @@ final class YamlFile {
 
     private Yaml value(Event event) {
         size++;
+        if (size > MAX_VALUES) {
+            throw refuse("Too many values", "A Compose file may hold at most 250,000 values.", range(event));
+        }
         int before = size;
         Yaml value = switch (event) {
             case AliasEvent alias -> alias(alias);
@@ -155,6 +155,9 @@ final class YamlFile {
 
     private Yaml scalar(ScalarEvent scalar) {
         String text = scalar.getValue();
+        if (text.indexOf('\0') >= 0) {
+            throw refuse("Invalid character", "A value must not contain the character NUL.", range(scalar));
+        }
         String tag = scalar.getTag().orElse("");
         Kind kind = !scalar.isPlain() || tag.equals(STRING) || tag.equals("!") ? Kind.TEXT : kind(text);
         String spelled = kind == Kind.TRUTH ? text.toLowerCase(Locale.ROOT) : text;
@@ -168,7 +171,10 @@ final class YamlFile {
         if (TRUTH.matcher(text).matches()) {
             return Kind.TRUTH;
         }
-        return NUMBER.matcher(text).matches() ? Kind.NUMBER : Kind.TEXT;
+        if (TIMESTAMP.matcher(text).matches()) {
+            return Kind.TIMESTAMP;
+        }
+        return YamlNumber.parse(text).isPresent() ? Kind.NUMBER : Kind.TEXT;
     }
 
     private Yaml nested(CollectionStartEvent start) {
@@ -238,23 +244,14 @@ final class YamlFile {
     }
 
     private Range range(Event event) {
-        Mark none = new Mark(source.name(), 0, 0, 0, new int[0], 0);
-        Mark start = event.getStartMark().orElse(none);
+        Mark start = event.getStartMark().orElseThrow();
         boolean whole = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
-        return range(source, start, whole ? event.getEndMark().orElse(start) : start);
+        return range(source, offsets, start, whole ? event.getEndMark().orElse(start) : start);
     }
 
-    private static Range range(SourceFile source, Mark start, Mark end) {
-        int first = offset(source, start);
-        return source.range(first, Math.max(first, offset(source, end)));
-    }
-
-    /** Marks count lines and code points, places count chars. */
-    private static int offset(SourceFile source, Mark mark) {
-        int line = Math.min(mark.getLine() + 1, source.lineCount());
-        String text = source.line(line);
-        int column = Math.min(mark.getColumn(), text.codePointCount(0, text.length()));
-        return source.lineStart(line) + text.offsetByCodePoints(0, column);
+    private static Range range(SourceFile source, CodePoints offsets, Mark start, Mark end) {
+        int first = offsets.charOf(start.getIndex());
+        return source.range(first, Math.max(first, offsets.charOf(end.getIndex())));
     }
 
     private Refused refuse(String summary, String detail, Range place) {

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 class EnvFileTest {
 
     private static Map<String, String> read(String text) throws Interpolation.Wrong {
-        return EnvFile.read(text, name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty())
+        return EnvFile.read(
+                        text,
+                        name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty(),
+                        _ -> Optional.empty())
                 .variables();
     }
 
@@ -57,8 +60,8 @@ class EnvFileTest {
     }
 
     @Test
-    void raw_files_are_taken_as_they_are() {
-        assertThat(EnvFile.raw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()))
+    void raw_files_are_taken_as_they_are() throws Interpolation.Wrong {
+        assertThat(EnvFile.raw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()).variables())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "'x' # y", "B", "$A"));
     }
 

@@ -65,7 +65,7 @@ class InterpolationTest {
                 "${A | A \"${\" has no \"}\".",
                 "$5 | After a dollar must come the name of a variable; a dollar itself is written $$.",
                 "a$ | After a dollar must come the name of a variable; a dollar itself is written $$.",
-                "${A!b} | In \"${A!b}\" must come one of :- - :? ? :+ + after the name."
+                "${A!b} | The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +."
             })
     void what_is_wrong_is_said(String text, String words) {
         assertThatThrownBy(() -> of(text))

@@ -30,7 +30,9 @@ class SecurityLoweringTest {
         Stacked stacked = Stacked.service("security_opt: [\"" + option + "\"]");
 
         assertThat(stacked.web("privileges")).isEqualTo(privileges);
-        assertThat(stacked.said()).isEmpty();
+        assertThat(stacked.said())
+                .hasSize(privileges.equals("null") ? 0 : 1)
+                .allMatch(warning -> warning.contains("docker stack deploy ignores it"));
     }
 
     @ParameterizedTest

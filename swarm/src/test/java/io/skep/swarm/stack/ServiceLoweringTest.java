@@ -39,7 +39,6 @@ class ServiceLoweringTest {
                 "deploy: { restart_policy: { condition: none } } | restart | { condition = \"none\" }",
                 "platform: linux/amd64 | platforms | [\"linux/amd64\"]",
                 "platform: linux/arm64/v8 | platforms | [\"linux/arm64\"]",
-                "shm_size: 64m | mount | [{ read_only = false, target = \"/dev/shm\", tmpfs = { size = 67108864 }, type = \"tmpfs\" }]",
                 "volumes: [{ type: bind, source: /a, target: /b, bind: { recursive: disabled, create_host_path: false } }] | mount | [{ bind = { non_recursive = true }, read_only = false, source = \"/a\", target = \"/b\", type = \"bind\" }]",
                 "volumes: [{ type: npipe, source: //./pipe/a, target: //./pipe/b }] | mount | [{ read_only = false, source = \"//./pipe/a\", target = \"//./pipe/b\", type = \"npipe\" }]"
             })
@@ -48,6 +47,19 @@ class ServiceLoweringTest {
 
         assertThat(stacked.web(attribute)).isEqualTo(value);
         assertThat(stacked.said()).isEmpty();
+    }
+
+    @Test
+    void shared_memory_becomes_a_mount_with_a_warning() {
+        Stacked stacked = Stacked.service("shm_size: 64m");
+
+        assertThat(stacked.web("mount"))
+                .isEqualTo(
+                        "[{ read_only = false, target = \"/dev/shm\", tmpfs = { size = 67108864 }, type = \"tmpfs\" }]");
+        assertThat(stacked.said())
+                .singleElement()
+                .asString()
+                .contains("\"shm_size\"", "docker stack deploy ignores it");
     }
 
     @Test
@@ -125,7 +137,7 @@ class ServiceLoweringTest {
                 .containsExactly(
                         "compose.yaml:4:13: Left out in a swarm; \"services.web.ports.host_ip\": A swarm publishes on every address of its nodes.",
                         "compose.yaml:4:34: Left out in a swarm; \"services.web.ports.host_ip\": A swarm publishes on every address of its nodes.",
-                        "compose.yaml:4:49: Invalid Compose file; \"services.web.ports\": A port is written \"PUBLISHED:TARGET\", such as \"8080:80\".");
+                        "compose.yaml:4:49: Invalid Compose file; \"services.web.ports\": A port is written \"PUBLISHED:TARGET\", such as \"8080:80\". Each is a number up to 65535, or an ascending range.");
     }
 
     @Test
@@ -154,7 +166,7 @@ class ServiceLoweringTest {
                         + " { bind = { propagation = \"rslave\" }, read_only = false, source = \"/etc/x\", target = \"/etc/x\", type = \"bind\" },"
                         + " { read_only = false, source = \"old\", target = \"/old\", type = \"volume\", volume = { labels = {}, no_copy = true, options = {} } },"
                         + " { read_only = false, target = \"/tmp\", tmpfs = { size = 67108864 }, type = \"tmpfs\" }]");
-        assertThat(stacked.said()).isEmpty();
+        assertThat(stacked.said()).singleElement().asString().contains("\"tmpfs\"", "docker stack deploy ignores it");
     }
 
     @ParameterizedTest

@@ -52,6 +52,11 @@ public final class AwsDriver implements Driver, Powered {
     }
 
     @Override
+    public Entries defaults(Entries settings) {
+        return Entries.NONE.with("disk_type", Values.text("gp3")).with("disk_size", Values.number(16L << 30));
+    }
+
+    @Override
     public List<String> problems(Entries settings) {
         return new AwsProblems(settings).all();
     }

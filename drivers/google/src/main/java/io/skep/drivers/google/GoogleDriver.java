@@ -53,6 +53,20 @@ public final class GoogleDriver implements Driver, Powered {
     }
 
     @Override
+    public Entries defaults(Entries settings) {
+        Entries defaults = Entries.NONE
+                .with("image_project", Values.text("debian-cloud"))
+                .with("network", Values.text("default"))
+                .with("firewall", Values.bool(true))
+                .with("disk_type", Values.text("pd-balanced"))
+                .with("data_disk_type", Values.text("pd-balanced"))
+                .with("user", Values.text("skep"));
+        return Values.textOf(settings, "image").isPresent()
+                ? defaults
+                : defaults.with("image_family", Values.text("debian-13"));
+    }
+
+    @Override
     public List<String> problems(Entries settings) {
         return SettingProblems.of(settings);
     }

@@ -1,17 +1,17 @@
 package io.skep.plans.text.data;
 
 /** Turns places counted in code points, as the YAML parser counts, into offsets in chars. */
-final class CodePoints {
+public final class CodePoints {
     private final int length;
     /** The offset of each code point; empty where there are no surrogate pairs, since then both counts agree. */
     private final int[] offsets;
 
-    CodePoints(String text) {
+    public CodePoints(String text) {
         this.length = text.length();
         this.offsets = text.chars().anyMatch(each -> Character.isSurrogate((char) each)) ? offsets(text) : new int[0];
     }
 
-    int charOf(int codePoint) {
+    public int charOf(int codePoint) {
         if (offsets.length == 0) {
             return Math.min(codePoint, length);
         }

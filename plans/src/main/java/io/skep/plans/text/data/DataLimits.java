@@ -8,6 +8,9 @@ final class DataLimits {
     /** Values that aliases may add to what is written out. */
     static final int ALIASED_VALUES = 50_000;
 
+    /** Values in one file. */
+    static final int VALUES = 250_000;
+
     /** Digits of a number, and size of its exponent. */
     static final int DIGITS = 1000;
 

@@ -8,9 +8,6 @@ import io.skep.plans.text.hcl.Parsing;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,7 +41,8 @@ public final class DocumentReader {
         try {
             bytes = UserFiles.bytes(file);
         } catch (IOException problem) {
-            diagnostics.add(Diagnostic.error("File cannot be read", "Reading " + name + " failed: " + problem + "."));
+            diagnostics.add(Diagnostic.error(
+                    "File cannot be read", "Reading " + name + " failed: " + UserFiles.reason(problem) + "."));
             return Optional.empty();
         }
         return read(bytes, name);
@@ -65,11 +63,16 @@ public final class DocumentReader {
             return Optional.of(withBlocks(YamlReader.read(source, diagnostics)));
         }
         if (name.endsWith(".json")) {
-            return Optional.of(withBlocks(JsonReader.read(source, diagnostics)));
+            return Optional.of(readJson(source));
         }
         diagnostics.add(Diagnostic.error(
                 "Unknown file type", source.name() + " ends neither in .hcl nor in .yaml, .yml or .json."));
         return Optional.empty();
+    }
+
+    /** Reads a text as JSON, whatever its name. */
+    public Document readJson(SourceFile source) {
+        return withBlocks(JsonReader.read(source, diagnostics));
     }
 
     private Document withBlocks(Document document) {
@@ -78,18 +81,13 @@ public final class DocumentReader {
     }
 
     private Optional<String> decode(byte[] bytes, String name) {
-        ByteBuffer input = ByteBuffer.wrap(bytes);
         try {
-            return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(input).toString());
-        } catch (CharacterCodingException problem) {
-            boolean wide = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFE + 0xFF;
-            String valid = new String(bytes, 0, input.position(), StandardCharsets.UTF_8);
-            SourceFile until = new SourceFile(name, valid);
+            return Optional.of(UserFiles.decode(bytes));
+        } catch (UserFiles.NotText problem) {
+            SourceFile until = new SourceFile(name, problem.before());
             diagnostics.error(
                     "Not UTF-8",
-                    wide
-                            ? "The file is in UTF-16. Save it as UTF-8."
-                            : "The bytes here are no UTF-8 text. Save the file as UTF-8.",
+                    "The bytes here are no UTF-8 text. Save the file as UTF-8.",
                     until.range(until.text().length(), until.text().length()));
             return Optional.empty();
         }

@@ -13,6 +13,9 @@ final class JsonAdvice {
     static String explain(JacksonException problem) {
         String message = problem.getOriginalMessage();
         if (problem instanceof StreamConstraintsException) {
+            if (message.contains("Token count")) {
+                return "A JSON file may hold at most 500,000 names, values and brackets.";
+            }
             return message.contains("nesting depth")
                     ? "Values may be nested up to " + DataLimits.DEPTH + " levels deep."
                     : "A value here is longer than any topology needs.";

@@ -30,6 +30,7 @@ final class JsonReader {
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(DataLimits.DEPTH)
                     .maxNumberLength(DataLimits.DIGITS)
+                    .maxTokenCount(2L * DataLimits.VALUES)
                     .build())
             .build();
 

@@ -7,8 +7,6 @@ import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
 import java.util.Iterator;
 import java.util.List;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -21,16 +19,11 @@ final class YamlReader {
     static Document read(SourceFile source, Diagnostics diagnostics) {
         Range whole = source.range(0, source.text().length());
         Body body = new Body(List.of(), List.of(), whole);
-        LoadSettings settings = LoadSettings.builder()
-                .setLabel(source.name())
-                .setUseMarks(true)
-                .setCodePointLimit(Integer.MAX_VALUE)
-                .build();
         CodePoints offsets = new CodePoints(source.text());
         YamlTree tree = null;
         try {
             Iterator<Event> events =
-                    new Parse(settings).parseString(source.text()).iterator();
+                    YamlInput.events(source.name(), source.text()).iterator();
             tree = new YamlTree(source, offsets, events, diagnostics);
             body = Entries.body(tree.root(), whole, diagnostics);
         } catch (MarkedYamlEngineException problem) {

@@ -5,7 +5,6 @@ import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.syntax.Expression;
 import io.skep.plans.text.syntax.Literal;
-import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
@@ -63,11 +62,8 @@ final class YamlScalars {
         if (TRUE.matcher(value).matches() || FALSE.matcher(value).matches()) {
             return new Literal.Bool(TRUE.matcher(value).matches(), range);
         }
-        if (OCTAL.matcher(value).matches()) {
-            return whole(value.substring(2), 8, range);
-        }
-        if (HEXADECIMAL.matcher(value).matches()) {
-            return whole(value.substring(2), 16, range);
+        if (OCTAL.matcher(value).matches() || HEXADECIMAL.matcher(value).matches()) {
+            return whole(value, range);
         }
         if (NO_NUMBER.matcher(value).matches()) {
             diagnostics.error(
@@ -84,12 +80,12 @@ final class YamlScalars {
         return new Literal.Decimal(fits ? written : "0", range);
     }
 
-    private Expression whole(String digits, int base, Range range) {
-        boolean fits = digits.length() <= DataLimits.DIGITS;
+    private Expression whole(String written, Range range) {
+        boolean fits = written.length() <= DataLimits.DIGITS;
         if (!fits) {
             outOfRange(range);
         }
-        return new Literal.Decimal(new BigInteger(fits ? digits : "0", base).toString(), range);
+        return new Literal.Decimal(fits ? written : "0", range);
     }
 
     private void outOfRange(Range range) {

@@ -55,20 +55,25 @@ final class YamlTree {
     Expression root() {
         Expression root = new Literal.Null(source.range(0, 0));
         boolean seen = false;
+        Range separator = root.range();
         while (events.hasNext()) {
             Event event = events.next();
             switch (event.getEventId()) {
                 case StreamStart, StreamEnd, DocumentEnd, Comment -> {}
-                case DocumentStart -> {
-                    if (seen) {
+                case DocumentStart -> separator = range(event);
+                default -> {
+                    if (!seen) {
+                        root = node(event);
+                    } else if (!(event instanceof ScalarEvent scalar
+                            && scalar.isPlain()
+                            && scalar.getValue().isEmpty())) {
                         throw refuse(
                                 "Several documents",
                                 "A topology file holds one YAML document, without further \"---\".",
-                                range(event));
+                                separator);
                     }
                     seen = true;
                 }
-                default -> root = node(event);
             }
         }
         return root;
@@ -83,6 +88,9 @@ final class YamlTree {
         size++;
         int before = size;
         Range range = range(event);
+        if (size > DataLimits.VALUES) {
+            throw refuse("Too many values", "A YAML file may hold at most 250,000 values.", range);
+        }
         Expression node = switch (event) {
             case AliasEvent alias -> alias(alias, range);
             case ScalarEvent scalar -> scalars.expression(scalar, range);

@@ -148,7 +148,7 @@ public final class Evaluator {
     }
 
     private static Value number(Literal.Decimal decimal) {
-        Numeric number = Numeric.spelled(decimal.written());
+        Numeric number = decimal.hasPrefix() ? new Numeric(decimal.value()) : Numeric.spelled(decimal.written());
         if (!Convert.fits(number)) {
             throw Failures.plain(
                     "Number too large",

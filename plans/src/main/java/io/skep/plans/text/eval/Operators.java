@@ -6,6 +6,8 @@ import io.skep.plans.text.syntax.Binary;
 import io.skep.plans.text.syntax.BinaryOperator;
 import io.skep.plans.text.syntax.Conditional;
 import io.skep.plans.text.syntax.Expression;
+import io.skep.plans.text.syntax.ForTuple;
+import io.skep.plans.text.syntax.TupleConstructor;
 import io.skep.plans.text.syntax.Unary;
 import io.skep.plans.text.value.Convert;
 import io.skep.plans.text.value.Opaque;
@@ -18,6 +20,8 @@ import io.skep.plans.text.value.ValueText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Operators and conditionals. */
 final class Operators {
@@ -101,7 +105,7 @@ final class Operators {
         }
         boolean truth = truth(Opaque.revealed(condition), choice.condition(), scope);
         Value taken = evaluator.value(truth ? choice.whenTrue() : choice.whenFalse(), scope);
-        Value result = unified(choice, scope, taken, truth ? choice.whenFalse() : choice.whenTrue());
+        Value result = unified(choice, scope, taken, truth);
         if (!(condition instanceof Secret)) {
             return result;
         }
@@ -111,12 +115,23 @@ final class Operators {
     }
 
     /** The taken branch as it becomes beside the other; an other branch that has no value has no say. */
-    private Value unified(Conditional choice, Scope scope, Value taken, Expression otherBranch) {
+    private Value unified(Conditional choice, Scope scope, Value taken, boolean truth) {
         Value other;
         try {
-            other = evaluator.value(otherBranch, scope);
+            other = evaluator.value(truth ? choice.whenFalse() : choice.whenTrue(), scope);
         } catch (EvaluationFailure _) {
             return taken;
+        }
+        // Lists and tuples are one type here, so only the syntax shows a tuple, which becomes a set beside a set.
+        Expression branch = truth ? choice.whenTrue() : choice.whenFalse();
+        if (other instanceof Value.Unique
+                && (branch instanceof TupleConstructor || branch instanceof ForTuple)
+                && taken instanceof Value.Items(List<Value> items)
+                && items.stream().allMatch(item -> Convert.toText(item).isPresent())) {
+            return new Value.Unique(items.stream()
+                    .flatMap(item -> Convert.toText(item).stream())
+                    .map(Value.Text::text)
+                    .collect(Collectors.toCollection(TreeSet::new)));
         }
         Optional<Value> unified = Unification.beside(taken, other);
         return unified.orElseThrow(() -> Failures.of(

@@ -46,10 +46,11 @@ class DocumentReaderTest {
     }
 
     @Test
-    void utf_16_is_named() {
+    void utf_16_is_read() {
         assertThat(reader.read("\uFEFFa = 1".getBytes(StandardCharsets.UTF_16LE), "x.hcl"))
-                .isEmpty();
-        assertThat(diagnostics.list().getFirst().detail()).contains("UTF-16");
+                .hasValueSatisfying(
+                        document -> assertThat(document.body().attribute("a")).isPresent());
+        assertThat(diagnostics.list()).isEmpty();
     }
 
     @Test

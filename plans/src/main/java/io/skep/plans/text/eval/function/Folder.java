@@ -1,9 +1,8 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
@@ -57,7 +56,7 @@ record Folder(Path path) {
                 throw Arguments.wrong(0, "\"" + written + "\" is not a file.");
             }
             Limits.text(Files.size(file));
-            return Files.readAllBytes(file);
+            return UserFiles.bytes(file);
         } catch (NoSuchFileException missing) {
             throw Arguments.wrong(0, "There is no file \"" + written + "\" (" + file + ").");
         } catch (IOException failure) {
@@ -68,10 +67,7 @@ record Folder(Path path) {
     /** The text of a file. */
     String text(String written) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(read(written)))
-                    .toString();
+            return UserFiles.decode(read(written));
         } catch (CharacterCodingException notText) {
             throw Arguments.wrong(0, "This file is not UTF-8 text. Use filebase64 for other files.");
         }

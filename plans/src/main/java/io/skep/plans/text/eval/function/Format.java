@@ -176,7 +176,8 @@ final class Format {
     }
 
     private static String scientific(BigDecimal number, int precision) {
-        return String.format(Locale.ROOT, "%." + precision + "e", number);
+        // Java writes the exponent of a ten-digit BigDecimal with one digit; Terraform always writes two.
+        return String.format(Locale.ROOT, "%." + precision + "e", number).replaceFirst("(e[-+])(\\d)$", "$10$2");
     }
 
     private static String string(Value value, int index) {

@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.text.data.YamlInput;
 import io.skep.plans.text.value.Convert;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -46,8 +46,8 @@ final class YamlReading {
             if (yaml.isBlank()) {
                 throw Arguments.wrong(0, "This is not YAML: it is empty.");
             }
-            checkDepth(new Parse(settings).parseString(yaml));
-            return new YamlReading().value(new Load(settings).loadFromString(yaml));
+            checkDepth(YamlInput.events("", yaml));
+            return new YamlReading().value(new Load(settings).loadFromString(YamlInput.withoutSeparatingTabs(yaml)));
         } catch (MarkedYamlEngineException wrong) {
             int line = wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             throw Arguments.wrong(0, "This is not YAML: in line " + line + " " + wrong.getProblem() + ".");

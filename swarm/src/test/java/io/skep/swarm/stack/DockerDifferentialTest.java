@@ -1,0 +1,208 @@
+package io.skep.swarm.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.resource.Resource;
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Range;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.stack.GeneratedStack.Setting;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A generated stack gives the same services as the output of {@code docker stack config}, in which Docker has already interpolated,
+ * split and merged everything. Where they differ, skep must warn at a line that sets the attribute.
+ * {@code -Dskep.stacks=N} runs more seeds.
+ */
+@Tag("lab")
+class DockerDifferentialTest {
+
+    private static final Path DOCKER = Path.of(System.getProperty("skep.home"), "target/docker-cli/bin/docker");
+    private static final int SEEDS = Integer.getInteger("skep.stacks", 24);
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** The attributes that a key sets, where it is not the one of the same name. */
+    private static final Map<String, Set<String>> ATTRIBUTES = Map.ofEntries(
+            Map.entry("command", Set.of("args")),
+            Map.entry("configs", Set.of("config")),
+            Map.entry(
+                    "deploy",
+                    Set.of("labels", "max_per_node", "resources", "restart", "rollback", "update", "endpoint_mode")),
+            Map.entry("entrypoint", Set.of("command")),
+            Map.entry("env_file", Set.of("env")),
+            Map.entry("environment", Set.of("env")),
+            Map.entry("healthcheck", Set.of("health")),
+            Map.entry("labels", Set.of("container_labels")),
+            Map.entry("logging", Set.of("log")),
+            Map.entry("networks", Set.of("network")),
+            Map.entry("ports", Set.of("port")),
+            Map.entry("secrets", Set.of("secret")),
+            Map.entry("volumes", Set.of("mount")));
+
+    @TempDir
+    private Path directory;
+
+    private final List<String> unnamed = new ArrayList<>();
+    private int compared;
+    private int excused;
+
+    @Test
+    void skep_reads_a_stack_as_docker_does_or_names_the_difference() throws Exception {
+        assertThat(DOCKER).as("./dev lab installs the Docker CLI").isExecutable();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            compare(seed);
+        }
+        assertThat(unnamed).isEmpty();
+        assertThat(compared).isGreaterThan(SEEDS * 200);
+        assertThat(excused).as("warnings must not excuse most comparisons").isLessThan(compared / 8);
+    }
+
+    private void compare(int seed) throws IOException, InterruptedException {
+        GeneratedStack generated = new GeneratedStack(seed);
+        JsonNode config = dockerStackConfig(generated, seed);
+
+        Stacked original = Stacked.of("").put("compose", Values.texts(generated.composeFiles()));
+        generated.files().forEach(original.beside::with);
+        GeneratedStack.ENVIRONMENT.forEach(original.beside::set);
+        Map<String, Resource> ours = original.byAddress();
+        assertThat(original.problems().hasErrors())
+                .as("seed %d: %s", seed, original.said())
+                .isFalse();
+
+        Stacked resolved = Stacked.of(withoutRepeats(config).toString().replace("$", "$$"));
+        generated
+                .files()
+                .forEach((name, text) ->
+                        resolved.beside.with(directory.resolve(name).toString(), text));
+        Map<String, Resource> theirs = resolved.byAddress();
+        assertThat(resolved.problems().hasErrors())
+                .as("seed %d, as Docker prints it: %s", seed, resolved.said())
+                .isFalse();
+
+        List<Setting> warned = original.problems().list().stream()
+                .filter(warning -> warning.summary().contains("docker stack deploy"))
+                .map(Diagnostic::subject)
+                .<Range>map(place -> place.orElseThrow())
+                .map(place -> generated.settingAt(place.file(), place.start().line()))
+                .toList();
+        config.path("services").properties().forEach(service -> {
+            String address = "service.shop_" + service.getKey();
+            Entries spec = Objects.requireNonNull(ours.get(address), address).spec();
+            Entries expected = expected(
+                    Objects.requireNonNull(theirs.get(address), address).spec(), service.getValue());
+            Set<String> named = warned.stream()
+                    .filter(setting ->
+                            setting.service().isEmpty() || setting.service().equals(service.getKey()))
+                    .flatMap(setting -> ATTRIBUTES.getOrDefault(setting.key(), Set.of(setting.key())).stream())
+                    .collect(Collectors.toSet());
+            compare("seed " + seed + ", " + service.getKey(), spec, expected, named);
+        });
+    }
+
+    private void compare(String where, Entries ours, Entries theirs, Set<String> named) {
+        for (String attribute :
+                new TreeSet<>(ours.overlaidWith(theirs).entries().keySet())) {
+            String actual = shown(ours.get(attribute));
+            String expected = shown(theirs.get(attribute));
+            compared++;
+            if (named.contains(attribute)) {
+                excused++;
+            } else if (!actual.equals(expected)) {
+                unnamed.add("%n%s, %s: skep has %s, Docker has %s".formatted(where, attribute, actual, expected));
+            }
+        }
+    }
+
+    /** Docker prints nothing for false, zero and empty settings, so those compare as absent. */
+    private static String shown(Value value) {
+        return switch (value) {
+            case Entries(var entries) ->
+                entries.entrySet().stream()
+                        .filter(entry -> !shown(entry.getValue()).isEmpty()
+                                || entry.getValue().equals(Values.text("")))
+                        .map(entry -> entry.getKey() + "=(" + shown(entry.getValue()) + ")")
+                        .collect(Collectors.joining(" "));
+            case Value.Items(var items) ->
+                items.stream().map(item -> "[" + shown(item) + "]").collect(Collectors.joining());
+            default ->
+                Set.of("false", "0", "null", "\"\"").contains(ValueText.line(value)) ? "" : ValueText.line(value);
+        };
+    }
+
+    /** Takes strings straight from Docker's output, so that skep's reader cannot get them wrong on both sides. */
+    private static Entries expected(Entries spec, JsonNode service) {
+        Map<String, String> environment = new TreeMap<>();
+        service.path("environment").properties().stream()
+                .filter(variable -> !variable.getValue().isNull())
+                .forEach(variable ->
+                        environment.put(variable.getKey(), variable.getValue().asString()));
+        return spec.with("env", Values.textEntries(environment))
+                .with(
+                        "args",
+                        Values.texts(service.path("command")
+                                .valueStream()
+                                .map(JsonNode::asString)
+                                .toList()))
+                .with("image", Values.text(service.path("image").asString()))
+                .with("user", Values.text(service.path("user").asString("")))
+                .with("hostname", Values.text(service.path("hostname").asString("")));
+    }
+
+    /** Docker has already read the env files, and repeats list items when it merges, which has no effect. */
+    private static JsonNode withoutRepeats(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            object.remove("env_file");
+            object.properties().forEach(entry -> {
+                if (entry.getValue().isArray()
+                        && !Set.of("command", "entrypoint", "test").contains(entry.getKey())) {
+                    entry.setValue(JSON.createArrayNode()
+                            .addAll(entry.getValue().valueStream().distinct().toList()));
+                }
+                withoutRepeats(entry.getValue());
+            });
+        }
+        return node;
+    }
+
+    private JsonNode dockerStackConfig(GeneratedStack stack, int seed) throws IOException, InterruptedException {
+        for (var file : stack.files().entrySet()) {
+            Files.writeString(directory.resolve(file.getKey()), file.getValue());
+        }
+        List<String> command = new ArrayList<>(List.of(DOCKER.toString(), "stack", "config"));
+        stack.composeFiles().forEach(file -> command.addAll(List.of("-c", file)));
+        Path errors = directory.resolve("errors");
+        ProcessBuilder docker =
+                new ProcessBuilder(command).directory(directory.toFile()).redirectError(errors.toFile());
+        docker.environment().clear();
+        docker.environment().putAll(GeneratedStack.ENVIRONMENT);
+        docker.environment().put("HOME", directory.toString());
+        Process process = docker.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor())
+                .as("seed %d: %s", seed, Files.readString(errors))
+                .isZero();
+        return JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(output));
+    }
+}
