@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import java.util.Set;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.init.AnsibleMachines;
@@ -65,13 +66,13 @@ public final class InitCommand implements Callable<Integer> {
             description = "What vagrant ssh-config printed; - for standard input.")
     private @Nullable String vagrant;
 
-    @Option(names = "--ansible", paramLabel = "INVENTORY", description = "An Ansible inventory, INI or YAML.")
+    @Option(names = "--ansible", paramLabel = "INVENTORY", description = "An Ansible inventory: an INI or YAML file, or a directory.")
     private @Nullable String ansible;
 
     @Option(
             names = "--managers",
             paramLabel = "N",
-            description = "So many of the first machines are managers. Default: 3, or 1 of fewer machines.")
+            description = "So many of the first machines are managers. Default: an inventory's group managers; otherwise 3, or 1 of fewer machines.")
     private int managers;
 
     @Option(names = "--key", paramLabel = "FILE", description = "Private key for the machines typed.")
@@ -104,21 +105,40 @@ public final class InitCommand implements Callable<Integer> {
         }
         FolderFiles files = new FolderFiles(skep.directory());
         files.refuse(out);
-        List<String> remarks = new ArrayList<>();
-        List<Machine> machines = machines(remarks);
+        List<Machine> machines = machines();
+        Optional<Inventory> inventory = Optional.ofNullable(ansible).map(this::inventory);
+        List<Machine> listed = inventory.map(Inventory::machines).orElse(List.of());
+        machines.addAll(listed);
+        List<String> remarks = new ArrayList<>(inventory.map(Inventory::remarks).orElse(List.of()));
+        if (machines.isEmpty() && inventory.isPresent()) {
+            throw new UserError(("The inventory " + ansible + " has no host that is reached over SSH.\n" + String.join("\n", remarks)).strip());
+        }
         if (machines.isEmpty()) {
             throw new UserError(
                     "No machine is named. Run one of: skep init -example quickstart, skep init ssh://user@host,"
                             + " skep init -vagrant FILE, skep init -ansible INVENTORY");
+        }
+        Set<String> group = inventory.map(Inventory::managers).orElse(Set.of());
+        List<Machine> chosen = managers(machines, listed.stream().filter(each -> group.contains(each.name())).toList(), remarks);
+        files.write(out, new TopologyText(machines, chosen).of(out));
+        tell(machines, chosen.size(), remarks);
+        return ExitCode.SUCCESS.number();
+    }
+
+    private List<Machine> managers(List<Machine> machines, List<Machine> group, List<String> remarks) {
+        if (!group.isEmpty()) {
+            if (managers <= 0) {
+                remarks.add("The managers are the hosts in the inventory's group of managers.");
+                return group;
+            }
+            remarks.add("The inventory's group of managers is ignored, because -managers selects the first hosts.");
         }
         int first = managers > 0 ? managers : machines.size() < MANY ? 1 : MANY;
         if (first > machines.size()) {
             throw new UserError(
                     "There are to be " + first + " managers, and there are " + machines.size() + " machines.");
         }
-        files.write(out, new TopologyText(machines, first).of(out));
-        tell(machines, first, remarks);
-        return ExitCode.SUCCESS.number();
+        return machines.subList(0, first);
     }
 
     /** Returns whether this is Terraform's {@code init}, which pipelines run before every plan. */
@@ -132,7 +152,7 @@ public final class InitCommand implements Callable<Integer> {
                 .isEmpty();
     }
 
-    private List<Machine> machines(List<String> remarks) {
+    private List<Machine> machines() {
         List<Machine> machines = new ArrayList<>();
         addresses.forEach(each -> machines.add(Machine.typed(each, Optional.ofNullable(key))));
         String ofVagrant = vagrant;
@@ -141,30 +161,18 @@ public final class InitCommand implements Callable<Integer> {
             Person person = Person.ours(skep.around().environment());
             machines.addAll(new VagrantMachines(name, text(ofVagrant), person).machines());
         }
-        String ofAnsible = ansible;
-        if (ofAnsible != null) {
-            Inventory inventory = new AnsibleMachines(ofAnsible, text(ofAnsible)).read();
-            machines.addAll(inventory.machines());
-            remarks.addAll(inventory.remarks());
-            folders(ofAnsible, remarks);
-        }
         return machines;
     }
 
-    /** Ansible reads variables beside an inventory, too. */
-    private void folders(String inventory, List<String> remarks) {
-        Path beside = skep.directory().resolve(inventory).toAbsolutePath().getParent();
-        for (String folder : List.of("group_vars", "host_vars")) {
-            if (beside != null && Files.isDirectory(beside.resolve(folder))) {
-                remarks.add(beside.resolve(folder) + ": variables of this folder are not read.");
-            }
-        }
+    private Inventory inventory(String path) {
+        AnsibleMachines reader = new AnsibleMachines(skep.directory(), skep.around().environment());
+        return path.equals("-") ? reader.read("standard input", text(path)) : reader.read(path);
     }
 
     private String text(String file) {
         try {
             return file.equals("-")
-                    ? new String(skep.around().in().readAllBytes(), StandardCharsets.UTF_8)
+                    ? UserFiles.decode(skep.around().in().readAllBytes())
                     : UserFiles.text(skep.directory().resolve(file));
         } catch (IOException failed) {
             throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);

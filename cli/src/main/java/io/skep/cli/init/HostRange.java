@@ -9,13 +9,17 @@ import java.util.regex.Pattern;
 /** Names with ranges in them, as Ansible writes them: {@code web[01:03].example.org}, {@code db-[a:c]}, {@code n[1:9:2]}. */
 final class HostRange {
 
-    private static final Pattern RANGE = Pattern.compile("\\[(\\d+|[a-zA-Z]):(\\d+|[a-zA-Z])(?::(\\d+))?]");
+    private static final Pattern RANGE = Pattern.compile("\\[(\\d+|[a-zA-Z]):(\\d+|[a-zA-Z])(?::(\\d{1,9}))?]");
     private static final int MOST = 10_000;
+    private static final int LONGEST = 1000;
 
     private HostRange() {}
 
     /** All names that are meant. */
     static List<String> names(String pattern, String place) {
+        if (pattern.length() > LONGEST) {
+            throw new UserError(place + ": a host name may have at most " + LONGEST + " characters.");
+        }
         Matcher matcher = RANGE.matcher(pattern);
         if (!matcher.find()) {
             if (pattern.indexOf('[') >= 0) {
@@ -25,13 +29,20 @@ final class HostRange {
             return List.of(pattern);
         }
         List<String> names = new ArrayList<>();
+        List<String> tails = names(pattern.substring(matcher.end()), place);
         for (String each : members(matcher, place)) {
-            String rest = pattern.substring(matcher.end());
-            for (String tail : rest.indexOf('[') < 0 ? List.of(rest) : names(rest, place)) {
+            for (String tail : tails) {
                 names.add(pattern.substring(0, matcher.start()) + each + tail);
             }
+            checkCount(names.size(), place);
         }
         return names;
+    }
+
+    static void checkCount(int hosts, String place) {
+        if (hosts > MOST) {
+            throw new UserError(place + ": an inventory may have at most " + MOST + " hosts.");
+        }
     }
 
     private static List<String> members(Matcher range, String place) {

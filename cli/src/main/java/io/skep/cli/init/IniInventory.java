@@ -11,13 +11,17 @@ import java.util.regex.Pattern;
 /** Reads an inventory in Ansible's INI format. */
 record IniInventory(String name, String text) {
 
-    private static final Pattern SECTION = Pattern.compile("\\[([^]:]+)(?::(\\w+))?]");
+    private static final Pattern SECTION = Pattern.compile("\\[([^]:]+)(?::(\\w+))?]\\s*(?:#.*)?");
+
+    /** The start of {@code [::1]:2201} or {@code [a:c].example.org}. */
+    private static final Pattern BRACKETED_HOST = Pattern.compile("\\[[^]]*:.*?][^\\s;]");
+
+    private static final Pattern QUOTED = Pattern.compile("(\"[^\"]*\"|'[^']*')\\s*(?:#.*)?");
     private static final Pattern VARIABLE = Pattern.compile("([^\\s=]+)\\s*=\\s*(.*)");
 
-    /** What it holds; a line that is not understood is a {@link UserError} with its place. */
-    Inventory read() {
-        Inventory inventory = new Inventory();
-        String group = "ungrouped";
+    /** Adds the file's groups. A line that is not understood is a {@link UserError} with its place. */
+    void read(Inventory inventory) {
+        String group = Inventory.UNGROUPED;
         String part = "hosts";
         String[] lines = text.split("\\r?\\n", -1);
         for (int index = 0; index < lines.length; index++) {
@@ -26,8 +30,8 @@ record IniInventory(String name, String text) {
             if (line.isEmpty() || line.startsWith("#") || line.startsWith(";")) {
                 continue;
             }
-            Matcher section = SECTION.matcher(withoutComment(line));
-            if (line.startsWith("[")) {
+            Matcher section = SECTION.matcher(line);
+            if (section.matches() || (line.startsWith("[") && !BRACKETED_HOST.matcher(line).lookingAt())) {
                 if (!section.matches()) {
                     throw new UserError(
                             place + ": this is no section; one is [group], [group:vars] or [group:children].");
@@ -43,7 +47,6 @@ record IniInventory(String name, String text) {
                 default -> throw new UserError(place + ": there is no section [" + group + ":" + part + "].");
             }
         }
-        return inventory;
     }
 
     private static void host(Inventory inventory, String group, String line, String place) {
@@ -54,27 +57,22 @@ record IniInventory(String name, String text) {
             if (equals <= 0) {
                 throw new UserError(place + ": \"" + word + "\" is no variable; one is written name=value.");
             }
-            variables.put(word.substring(0, equals), new Inventory.Setting(word.substring(equals + 1), place));
+            variables.put(word.substring(0, equals), new Inventory.Setting(Inventory.Setting.unquoted(word.substring(equals + 1)), place));
         }
         inventory.host(group, words.getFirst(), variables, place);
     }
 
     private static void variable(Inventory inventory, String group, String line, String place) {
-        Matcher matcher = VARIABLE.matcher(withoutComment(line));
+        Matcher matcher = VARIABLE.matcher(line);
         if (!matcher.matches()) {
             throw new UserError(place + ": this is no variable; one is written name=value.");
         }
-        String value = matcher.group(2);
-        boolean quoted = value.length() > 1
-                && (value.startsWith("\"") || value.startsWith("'"))
-                && value.endsWith(value.substring(0, 1));
-        inventory.variable(
-                group,
-                matcher.group(1),
-                new Inventory.Setting(quoted ? value.substring(1, value.length() - 1) : value, place));
+        Matcher quoted = QUOTED.matcher(matcher.group(2));
+        String value = quoted.matches() ? quoted.group(1) : withoutComment(matcher.group(2));
+        inventory.variable(group, matcher.group(1), new Inventory.Setting(Inventory.Setting.unquoted(value), place));
     }
 
-    /** Words as in a shell: quotes hold them together wherever they stand, and a comment ends the line. */
+    /** Splits as Python's shlex does: quotes anywhere in a word, backslash escapes, and a comment from any unquoted #. */
     private static List<String> words(String line, String place) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
@@ -82,8 +80,13 @@ record IniInventory(String name, String text) {
         boolean begun = false;
         for (int at = 0; at < line.length(); at++) {
             char letter = line.charAt(at);
-            if (quote == 0 && !begun && letter == '#') {
+            char next = at + 1 < line.length() ? line.charAt(at + 1) : 0;
+            if (quote == 0 && letter == '#') {
                 break;
+            } else if (letter == '\\' && next != 0 && (quote == 0 || (quote == '"' && (next == '"' || next == '\\')))) {
+                word.append(next);
+                begun = true;
+                at++;
             } else if (quote == 0 && (letter == '"' || letter == '\'')) {
                 quote = letter;
                 begun = true;
@@ -110,7 +113,7 @@ record IniInventory(String name, String text) {
     }
 
     private static String withoutComment(String line) {
-        int comment = line.indexOf(" #");
+        int comment = line.replace('\t', ' ').indexOf(" #");
         return comment < 0 ? line : line.substring(0, comment).strip();
     }
 }

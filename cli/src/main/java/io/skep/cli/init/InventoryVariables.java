@@ -10,11 +10,15 @@ import java.util.Set;
 /** The variables that count for one host of an inventory. Pure. */
 record InventoryVariables(Map<String, Inventory.Setting> all) {
 
-    private static final List<String> ADDRESS = List.of("ansible_host", "ansible_ssh_host");
-    private static final List<String> USER = List.of("ansible_user", "ansible_ssh_user");
-    private static final List<String> PORT = List.of("ansible_port", "ansible_ssh_port");
+    static final String PRIORITY = "ansible_group_priority";
+
+    // Of two spellings, Ansible prefers the one with ssh.
+    private static final List<String> ADDRESS = List.of("ansible_ssh_host", "ansible_host");
+    private static final List<String> USER = List.of("ansible_ssh_user", "ansible_user");
+    private static final List<String> PORT = List.of("ansible_ssh_port", "ansible_port");
     private static final List<String> KEY = List.of("ansible_ssh_private_key_file", "ansible_private_key_file");
     private static final String CONNECTION = "ansible_connection";
+    private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "libssh");
     private static final Set<String> SECRET =
             Set.of("ansible_password", "ansible_ssh_pass", "ansible_become_password", "ansible_become_pass");
 
@@ -32,18 +36,27 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
 
     Optional<Integer> port() {
         return setting(PORT).map(setting -> {
-            if (!setting.value().matches("\\d{1,5}")) {
+            int port = setting.value().matches("\\d{1,5}") ? Integer.parseInt(setting.value()) : 0;
+            if (port < 1 || port > 65535) {
                 throw new UserError(setting.place() + ": \"" + setting.value() + "\" is no port.");
             }
-            return Integer.parseInt(setting.value());
+            return port;
         });
     }
 
-    /** Whether it is the machine that the inventory is on. */
-    boolean local() {
-        return Optional.ofNullable(all.get(CONNECTION))
-                .filter(setting -> setting.value().equals("local"))
-                .isPresent();
+    /** Why the host cannot be part of a topology, as the predicate of a sentence; empty if it can. */
+    Optional<String> exclusion() {
+        String connection = first(List.of(CONNECTION)).orElse("ssh");
+        String plugin = connection.substring(connection.lastIndexOf('.') + 1);
+        if (plugin.equals("local")) {
+            return Optional.of("is this machine itself (ansible_connection = local)");
+        }
+        if (!SSH.contains(plugin)) {
+            return Optional.of("is not reached over SSH (ansible_connection = " + connection + ")");
+        }
+        return first(List.of("ansible_shell_type"))
+                .filter(shell -> shell.equals("powershell") || shell.equals("cmd"))
+                .map(shell -> "runs Windows (ansible_shell_type = " + shell + ")");
     }
 
     /** What is left out, as sentences. */
@@ -54,6 +67,11 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
                 unused.add(setting.place() + ": " + name
                         + " is a secret and is left out; write password or sudo_password ="
                         + " var.NAME in the driver block, with a sensitive variable.");
+            } else if (name.matches("ansible_ssh_(common_|extra_)?args")) {
+                unused.add(setting.place() + ": the ssh options in " + name
+                        + " are left out; for a bastion, add a jump block or ssh_config to the driver block.");
+            } else if (setting.opaque() && used(name)) {
+                unused.add(setting.place() + ": " + name + " is encrypted or not plain text and is left out.");
             } else if (computed(setting)) {
                 unused.add(setting.place() + ": " + name + " is computed by Ansible and is left out.");
             } else if (!used(name)) {
@@ -68,7 +86,7 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
                 || USER.contains(name)
                 || PORT.contains(name)
                 || KEY.contains(name)
-                || name.equals(CONNECTION);
+                || name.equals(PRIORITY) || name.equals(CONNECTION);
     }
 
     private Optional<String> first(List<String> names) {
@@ -79,11 +97,11 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
         return names.stream()
                 .filter(all::containsKey)
                 .map(all::get)
-                .filter(setting -> !computed(setting))
+                .filter(setting -> !computed(setting) && !setting.value().isEmpty())
                 .findFirst();
     }
 
     private static boolean computed(Inventory.Setting setting) {
-        return setting.value().contains("{{");
+        return setting.value().contains("{{") || setting.value().contains("{%");
     }
 }

@@ -1,23 +1,24 @@
 package io.skep.cli.init;
 
+import java.util.ArrayList;
 import io.skep.cli.adopt.AdoptedText;
 import io.skep.cli.adopt.MachineText;
 import io.skep.plans.text.value.ValueText;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A topology in HCL that makes a swarm of machines, the first of them its managers. Pure. */
-public record TopologyText(List<Machine> machines, int managers) {
+/** A topology in HCL that makes a swarm of machines; {@code managers} are those of them that manage it. Pure. */
+public record TopologyText(List<Machine> machines, List<Machine> managers) {
 
     /** The file, laid out. */
     public String of(String file) {
         StringBuilder text = new StringBuilder();
+        List<Machine> waiting = new ArrayList<>(managers);
         TreeMap<String, String> labels = new TreeMap<>();
-        for (int index = 0; index < machines.size(); index++) {
-            Machine machine = machines.get(index);
+        for (Machine machine : machines) {
             String label = MachineText.label(machine.name(), labels);
             labels.put(label, machine.address());
-            host(text, label, machine, index < managers ? "manager" : "worker");
+            host(text, label, machine, waiting.remove(machine) ? "manager" : "worker");
         }
         text.append("swarm {}\n");
         return AdoptedText.laidOut(file, text.toString());

@@ -174,6 +174,14 @@ class InitTest {
     }
 
     @Test
+    void the_group_managers_of_an_inventory_gives_the_managers() throws IOException {
+        Files.writeString(folder.resolve("hosts"), "[workers]\nw[1:3]\n[eu]\nm1\n[managers:children]\neu\n");
+
+        assertThat(skep.type("init", "-ansible=hosts").out()).contains("4 hosts, 1 of them a manager");
+        assertThat(host(written(), "m1")).contains("\"manager\"");
+    }
+
+    @Test
     void what_is_not_understood_is_told_with_its_line_and_nothing_is_written() throws IOException {
         Files.writeString(folder.resolve("hosts"), "[web\nweb1\n");
         assertThat(skep.type("init", "-ansible=hosts").err()).contains("hosts:1: this is no section");

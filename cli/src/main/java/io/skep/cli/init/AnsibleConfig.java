@@ -1,0 +1,95 @@
+package io.skep.cli.init;
+
+import io.skep.cli.init.Inventory.Setting;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.local.HomeDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The connection defaults of an {@code ansible.cfg}.
+ *
+ * @param settings by {@code section.key}
+ */
+record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Setting> settings) {
+
+    private static final String NAME = "ansible.cfg";
+    private static final Pattern SECTION = Pattern.compile("\\[([^]]+)].*");
+    private static final Pattern ENTRY = Pattern.compile("(\\w+)\\s*[=:]\\s*(.*?)(\\s+;.*)?");
+
+    /** Finds the file as Ansible does. One that only lies in a directory {@code nearby} is remarked on. */
+    static Optional<AnsibleConfig> find(
+            InventoryFiles files, List<Path> nearby, Map<String, String> environment, Inventory inventory) {
+        Stream<Path> named = Stream.ofNullable(environment.get("ANSIBLE_CONFIG"))
+                .map(files::resolve)
+                .map(path -> Files.isDirectory(path) ? path.resolve(NAME) : path);
+        Optional<Path> found = Stream.concat(
+                        named, Stream.of(files.resolve(NAME), HomeDirectory.of(environment).resolve("." + NAME)))
+                .filter(Files::isRegularFile)
+                .findFirst();
+        nearby.stream()
+                .map(directory -> directory.resolve(NAME))
+                .filter(other -> Files.isRegularFile(other) && !found.equals(Optional.of(other)))
+                .forEach(other -> inventory.remark(
+                        files.name(other) + " is not read. To use it, set ANSIBLE_CONFIG=" + files.name(other) + "."));
+        return found.map(file -> read(files, file, environment));
+    }
+
+    static AnsibleConfig read(InventoryFiles files, Path file, Map<String, String> environment) {
+        Map<String, Setting> settings = new HashMap<>();
+        List<String> lines = files.text(file).lines().map(String::strip).toList();
+        String section = "";
+        for (int index = 0; index < lines.size(); index++) {
+            Matcher header = SECTION.matcher(lines.get(index));
+            Matcher entry = ENTRY.matcher(lines.get(index));
+            if (header.matches()) {
+                section = header.group(1);
+            } else if (entry.matches() && !entry.group(2).isEmpty()) {
+                settings.put(
+                        section + "." + entry.group(1).toLowerCase(Locale.ROOT),
+                        new Setting(Setting.unquoted(entry.group(2)), files.name(file) + ":" + (index + 1)));
+            }
+        }
+        return new AnsibleConfig(files, file, HomeDirectory.of(environment), settings);
+    }
+
+    /** The paths in its {@code inventory} setting. */
+    List<Path> inventories() {
+        Setting list = get("defaults.inventory")
+                .orElseThrow(() -> new UserError(files.name(file) + " names no inventory. Pass the inventory to -ansible."));
+        return Stream.of(list.value().split(",", -1))
+                .map(String::strip)
+                .filter(path -> !path.isEmpty())
+                .map(path -> path.startsWith("~/") ? home.resolve(path.substring(2)) : file.resolveSibling(path).normalize())
+                .toList();
+    }
+
+    void addDefaults(Inventory inventory) {
+        get("defaults.remote_user").ifPresent(user -> inventory.fallback("ansible_user", user));
+        get("defaults.remote_port").ifPresent(port -> inventory.fallback("ansible_port", port));
+        get("defaults.private_key_file").ifPresent(key -> inventory.fallback("ansible_private_key_file", path(key)));
+        for (String name : List.of("ssh_args", "ssh_common_args", "ssh_extra_args")) {
+            get("ssh_connection." + name).ifPresent(arguments -> inventory.fallback("ansible_" + name, arguments));
+        }
+        inventory.remark(files.name(file) + " is read for remote_user, remote_port and private_key_file only.");
+    }
+
+    /** A relative path starts at the directory of the file. */
+    private Setting path(Setting written) {
+        return written.value().startsWith("~")
+                ? written
+                : new Setting(files.name(file.resolveSibling(written.value()).normalize()), written.place());
+    }
+
+    private Optional<Setting> get(String key) {
+        return Optional.ofNullable(settings.get(key));
+    }
+}

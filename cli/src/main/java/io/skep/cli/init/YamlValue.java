@@ -1,0 +1,144 @@
+package io.skep.cli.init;
+
+import io.skep.cli.init.Inventory.Setting;
+import io.skep.plans.failure.UserError;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/**
+ * A value in a YAML file of Ansible's: with merge keys and any tags, and without the templates of a topology.
+ *
+ * @param line of the value's key
+ */
+record YamlValue(String file, int line, Node node) {
+
+    /** Levels of nesting. */
+    static final int DEEPEST = 200;
+
+    static YamlValue parse(String file, String text) {
+        LoadSettings settings = LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE)
+                .setMaxAliasesForCollections(Integer.MAX_VALUE)
+                .build();
+        try {
+            checkDepth(file, new Parse(settings).parseString(text));
+            return new YamlValue(file, 1, new Compose(settings)
+                    .composeString(text)
+                    .orElseGet(() -> new ScalarNode(Tag.NULL, "", ScalarStyle.PLAIN)));
+        } catch (MarkedYamlEngineException wrong) {
+            throw new UserError(file + ":" + line(wrong.getProblemMark()) + ": invalid YAML: " + wrong.getProblem() + ".");
+        } catch (YamlEngineException wrong) {
+            throw new UserError(file + ": invalid YAML: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    /** The composer recurses, so the depth is checked first. */
+    private static void checkDepth(String file, Iterable<Event> events) {
+        int depth = 0;
+        for (Event event : events) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > DEEPEST) {
+                throw tooDeep(file + ":" + line(event.getStartMark()));
+            }
+        }
+    }
+
+    static UserError tooDeep(String place) {
+        return new UserError(place + ": values are nested more than " + DEEPEST + " levels deep.");
+    }
+
+    String place() {
+        return file + ":" + line;
+    }
+
+    /** The text of a scalar; empty for null and for collections. */
+    Optional<String> text() {
+        return node instanceof ScalarNode scalar && !isNull() ? Optional.of(scalar.getValue()) : Optional.empty();
+    }
+
+    boolean isNull() {
+        return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().matches("|~|null|Null|NULL");
+    }
+
+    /** The entries of a mapping, including merged ones; none for null. */
+    Map<String, YamlValue> entries() {
+        Map<String, YamlValue> entries = new LinkedHashMap<>();
+        if (!isNull()) {
+            collect(node, entries, Collections.newSetFromMap(new IdentityHashMap<>()), 0);
+        }
+        return entries;
+    }
+
+    /** The entries as variables. */
+    Map<String, Setting> settings() {
+        Map<String, Setting> settings = new LinkedHashMap<>();
+        entries().forEach((name, value) -> settings.put(name, value.setting()));
+        return settings;
+    }
+
+    private Setting setting() {
+        boolean opaque = !(node instanceof ScalarNode) || node.getTag().getValue().startsWith("!vault");
+        return new Setting(opaque ? "" : text().orElse(""), place(), opaque);
+    }
+
+    /** A mapping's own entries take precedence over merged ones, and earlier merged ones over later ones. */
+    private void collect(Node source, Map<String, YamlValue> entries, Set<Node> visited, int depth) {
+        if (!(source instanceof MappingNode mapping)) {
+            throw new UserError(place() + ": expected a mapping, with one \"name:\" on each line.");
+        }
+        if (depth > DEEPEST) {
+            throw tooDeep(place());
+        }
+        if (!visited.add(source)) {
+            return;
+        }
+        Map<String, YamlValue> own = new LinkedHashMap<>();
+        for (NodeTuple entry : mapping.getValue()) {
+            int at = line(entry.getKeyNode().getStartMark());
+            if (!(entry.getKeyNode() instanceof ScalarNode key)) {
+                throw new UserError(file + ":" + at + ": a key must be plain text; put it in quotes.");
+            }
+            if (!merges(entry)) {
+                own.put(key.getValue(), new YamlValue(file, at, entry.getValueNode()));
+            }
+        }
+        own.forEach(entries::putIfAbsent);
+        for (NodeTuple entry : mapping.getValue()) {
+            if (merges(entry)) {
+                Node value = entry.getValueNode();
+                for (Node base : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
+                    collect(base, entries, visited, depth + 1);
+                }
+            }
+        }
+    }
+
+    private static boolean merges(NodeTuple entry) {
+        return entry.getKeyNode() instanceof ScalarNode key && key.isPlain() && key.getValue().equals("<<");
+    }
+
+    private static int line(Optional<Mark> mark) {
+        return mark.map(found -> found.getLine() + 1).orElse(1);
+    }
+}
