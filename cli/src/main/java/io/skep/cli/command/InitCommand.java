@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import java.util.Set;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.init.AnsibleMachines;
@@ -12,12 +11,10 @@ import io.skep.drivers.generic.config.Person;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.UserFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,13 +63,17 @@ public final class InitCommand implements Callable<Integer> {
             description = "What vagrant ssh-config printed; - for standard input.")
     private @Nullable String vagrant;
 
-    @Option(names = "--ansible", paramLabel = "INVENTORY", description = "An Ansible inventory: an INI or YAML file, or a directory.")
+    @Option(
+            names = "--ansible",
+            paramLabel = "INVENTORY",
+            description = "An Ansible inventory: an INI or YAML file, or a directory.")
     private @Nullable String ansible;
 
     @Option(
             names = "--managers",
             paramLabel = "N",
-            description = "So many of the first machines are managers. Default: an inventory's group managers; otherwise 3, or 1 of fewer machines.")
+            description =
+                    "So many of the first machines are managers. Default: an inventory's group managers; otherwise 3, or 1 of fewer machines.")
     private int managers;
 
     @Option(names = "--key", paramLabel = "FILE", description = "Private key for the machines typed.")
@@ -111,7 +112,9 @@ public final class InitCommand implements Callable<Integer> {
         machines.addAll(listed);
         List<String> remarks = new ArrayList<>(inventory.map(Inventory::remarks).orElse(List.of()));
         if (machines.isEmpty() && inventory.isPresent()) {
-            throw new UserError(("The inventory " + ansible + " has no host that is reached over SSH.\n" + String.join("\n", remarks)).strip());
+            throw new UserError(("The inventory " + ansible + " has no host that is reached over SSH.\n"
+                            + String.join("\n", remarks))
+                    .strip());
         }
         if (machines.isEmpty()) {
             throw new UserError(
@@ -119,7 +122,10 @@ public final class InitCommand implements Callable<Integer> {
                             + " skep init -vagrant FILE, skep init -ansible INVENTORY");
         }
         Set<String> group = inventory.map(Inventory::managers).orElse(Set.of());
-        List<Machine> chosen = managers(machines, listed.stream().filter(each -> group.contains(each.name())).toList(), remarks);
+        List<Machine> chosen = managers(
+                machines,
+                listed.stream().filter(each -> group.contains(each.name())).toList(),
+                remarks);
         files.write(out, new TopologyText(machines, chosen).of(out));
         tell(machines, chosen.size(), remarks);
         return ExitCode.SUCCESS.number();
@@ -165,7 +171,8 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private Inventory inventory(String path) {
-        AnsibleMachines reader = new AnsibleMachines(skep.directory(), skep.around().environment());
+        AnsibleMachines reader =
+                new AnsibleMachines(skep.directory(), skep.around().environment());
         return path.equals("-") ? reader.read("standard input", text(path)) : reader.read(path);
     }
 

@@ -28,11 +28,14 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     /** Finds the file as Ansible does. One that only lies in a directory {@code nearby} is remarked on. */
     static Optional<AnsibleConfig> find(
             InventoryFiles files, List<Path> nearby, Map<String, String> environment, Inventory inventory) {
-        Stream<Path> named = Stream.ofNullable(environment.get("ANSIBLE_CONFIG"))
+        Stream<Path> named = Optional.ofNullable(environment.get("ANSIBLE_CONFIG")).stream()
                 .map(files::resolve)
                 .map(path -> Files.isDirectory(path) ? path.resolve(NAME) : path);
         Optional<Path> found = Stream.concat(
-                        named, Stream.of(files.resolve(NAME), HomeDirectory.of(environment).resolve("." + NAME)))
+                        named,
+                        Stream.of(
+                                files.resolve(NAME),
+                                HomeDirectory.of(environment).resolve("." + NAME)))
                 .filter(Files::isRegularFile)
                 .findFirst();
         nearby.stream()
@@ -64,11 +67,14 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     /** The paths in its {@code inventory} setting. */
     List<Path> inventories() {
         Setting list = get("defaults.inventory")
-                .orElseThrow(() -> new UserError(files.name(file) + " names no inventory. Pass the inventory to -ansible."));
+                .orElseThrow(
+                        () -> new UserError(files.name(file) + " names no inventory. Pass the inventory to -ansible."));
         return Stream.of(list.value().split(",", -1))
                 .map(String::strip)
                 .filter(path -> !path.isEmpty())
-                .map(path -> path.startsWith("~/") ? home.resolve(path.substring(2)) : file.resolveSibling(path).normalize())
+                .map(path -> path.startsWith("~/")
+                        ? home.resolve(path.substring(2))
+                        : file.resolveSibling(path).normalize())
                 .toList();
     }
 

@@ -61,11 +61,13 @@ public final class AnsibleMachines {
     }
 
     private void directory(Path directory) {
-        List<Path> sources = files.below(directory, name -> !IGNORED.matcher(name).matches());
+        List<Path> sources =
+                files.below(directory, name -> !IGNORED.matcher(name).matches());
         boolean onlyIni = sources.stream().allMatch(AnsibleMachines::isIni);
         for (Path file : sources) {
             if (isIni(file) && !onlyIni) {
-                inventory.remark(files.name(file) + " is not read: in a directory, Ansible ignores *.ini files by default.");
+                inventory.remark(
+                        files.name(file) + " is not read: in a directory, Ansible ignores *.ini files by default.");
                 continue;
             }
             String text = files.text(file);

@@ -31,7 +31,8 @@ record IniInventory(String name, String text) {
                 continue;
             }
             Matcher section = SECTION.matcher(line);
-            if (section.matches() || (line.startsWith("[") && !BRACKETED_HOST.matcher(line).lookingAt())) {
+            if (section.matches()
+                    || (line.startsWith("[") && !BRACKETED_HOST.matcher(line).lookingAt())) {
                 if (!section.matches()) {
                     throw new UserError(
                             place + ": this is no section; one is [group], [group:vars] or [group:children].");
@@ -57,7 +58,9 @@ record IniInventory(String name, String text) {
             if (equals <= 0) {
                 throw new UserError(place + ": \"" + word + "\" is no variable; one is written name=value.");
             }
-            variables.put(word.substring(0, equals), new Inventory.Setting(Inventory.Setting.unquoted(word.substring(equals + 1)), place));
+            variables.put(
+                    word.substring(0, equals),
+                    new Inventory.Setting(Inventory.Setting.unquoted(word.substring(equals + 1)), place));
         }
         inventory.host(group, words.getFirst(), variables, place);
     }

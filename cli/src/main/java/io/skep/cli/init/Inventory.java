@@ -80,7 +80,8 @@ public final class Inventory {
             if (hasPort && first) {
                 host.variables.put("ansible_port", new Setting(port.group(3), place));
             } else if (hasPort && !sets(host, "ansible_port", port.group(3))) {
-                remark(place + ": the port of " + name + " is ignored, as in Ansible, because the host is named earlier.");
+                remark(place + ": the port of " + name
+                        + " is ignored, as in Ansible, because the host is named earlier.");
             }
             host.variables.putAll(variables);
             host.parents.add(group);
@@ -164,7 +165,12 @@ public final class Inventory {
         }
         known.unused().forEach(this::remark);
         return Optional.of(new Machine(
-                name, known.address().orElse(name), known.user(), known.key(), known.port().orElse(22), Optional.empty()));
+                name,
+                known.address().orElse(name),
+                known.user(),
+                known.key(),
+                known.port().orElse(22),
+                Optional.empty()));
     }
 
     private Map<String, Setting> merged(Member host) {

@@ -54,7 +54,9 @@ record InventoryFiles(Path directory) {
             if (!visited.add(parent.toRealPath())) {
                 return;
             }
-            for (Path entry : entries.filter(each -> filter.test(String.valueOf(each.getFileName()))).sorted().toList()) {
+            for (Path entry : entries.filter(each -> filter.test(String.valueOf(each.getFileName())))
+                    .sorted()
+                    .toList()) {
                 if (Files.isDirectory(entry)) {
                     collect(entry, filter, visited, found);
                 } else if (Files.isRegularFile(entry)) {

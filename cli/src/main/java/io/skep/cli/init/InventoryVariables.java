@@ -86,7 +86,8 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
                 || USER.contains(name)
                 || PORT.contains(name)
                 || KEY.contains(name)
-                || name.equals(PRIORITY) || name.equals(CONNECTION);
+                || name.equals(PRIORITY)
+                || name.equals(CONNECTION);
     }
 
     private Optional<String> first(List<String> names) {

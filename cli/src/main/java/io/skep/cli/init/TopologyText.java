@@ -1,9 +1,9 @@
 package io.skep.cli.init;
 
-import java.util.ArrayList;
 import io.skep.cli.adopt.AdoptedText;
 import io.skep.cli.adopt.MachineText;
 import io.skep.plans.text.value.ValueText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 

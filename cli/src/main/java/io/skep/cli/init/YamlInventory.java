@@ -40,23 +40,28 @@ final class YamlInventory {
                 case "hosts" -> hosts(group, value);
                 case "vars" -> value.settings().forEach((name, setting) -> inventory.variable(group, name, setting));
                 case "children" -> children(group, value, depth);
-                default -> inventory.remark(value.place() + ": \"" + part + "\" is no part of a group and is left out.");
+                default ->
+                    inventory.remark(value.place() + ": \"" + part + "\" is no part of a group and is left out.");
             }
         });
     }
 
     private void hosts(String group, YamlValue hosts) {
-        hosts.text().ifPresentOrElse(
-                only -> inventory.host(group, only, Map.of(), hosts.place()),
-                () -> hosts.entries().forEach((pattern, host) -> inventory.host(group, pattern, host.settings(), host.place())));
+        hosts.text()
+                .ifPresentOrElse(
+                        only -> inventory.host(group, only, Map.of(), hosts.place()),
+                        () -> hosts.entries()
+                                .forEach((pattern, host) ->
+                                        inventory.host(group, pattern, host.settings(), host.place())));
     }
 
     private void children(String group, YamlValue children, int depth) {
-        children.text().ifPresentOrElse(
-                only -> inventory.child(group, only),
-                () -> children.entries().forEach((child, definition) -> {
-                    inventory.child(group, child);
-                    group(child, definition, depth + 1);
-                }));
+        children.text()
+                .ifPresentOrElse(
+                        only -> inventory.child(group, only),
+                        () -> children.entries().forEach((child, definition) -> {
+                            inventory.child(group, child);
+                            group(child, definition, depth + 1);
+                        }));
     }
 }

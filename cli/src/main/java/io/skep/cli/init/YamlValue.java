@@ -43,11 +43,15 @@ record YamlValue(String file, int line, Node node) {
                 .build();
         try {
             checkDepth(file, new Parse(settings).parseString(text));
-            return new YamlValue(file, 1, new Compose(settings)
-                    .composeString(text)
-                    .orElseGet(() -> new ScalarNode(Tag.NULL, "", ScalarStyle.PLAIN)));
+            return new YamlValue(
+                    file,
+                    1,
+                    new Compose(settings)
+                            .composeString(text)
+                            .orElseGet(() -> new ScalarNode(Tag.NULL, "", ScalarStyle.PLAIN)));
         } catch (MarkedYamlEngineException wrong) {
-            throw new UserError(file + ":" + line(wrong.getProblemMark()) + ": invalid YAML: " + wrong.getProblem() + ".");
+            throw new UserError(
+                    file + ":" + line(wrong.getProblemMark()) + ": invalid YAML: " + wrong.getProblem() + ".");
         } catch (YamlEngineException wrong) {
             throw new UserError(file + ": invalid YAML: " + wrong.getMessage(), wrong);
         }
@@ -78,7 +82,9 @@ record YamlValue(String file, int line, Node node) {
     }
 
     boolean isNull() {
-        return node instanceof ScalarNode scalar && scalar.isPlain() && scalar.getValue().matches("|~|null|Null|NULL");
+        return node instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && scalar.getValue().matches("|~|null|Null|NULL");
     }
 
     /** The entries of a mapping, including merged ones; none for null. */
@@ -98,7 +104,8 @@ record YamlValue(String file, int line, Node node) {
     }
 
     private Setting setting() {
-        boolean opaque = !(node instanceof ScalarNode) || node.getTag().getValue().startsWith("!vault");
+        boolean opaque =
+                !(node instanceof ScalarNode) || node.getTag().getValue().startsWith("!vault");
         return new Setting(opaque ? "" : text().orElse(""), place(), opaque);
     }
 
@@ -135,7 +142,9 @@ record YamlValue(String file, int line, Node node) {
     }
 
     private static boolean merges(NodeTuple entry) {
-        return entry.getKeyNode() instanceof ScalarNode key && key.isPlain() && key.getValue().equals("<<");
+        return entry.getKeyNode() instanceof ScalarNode key
+                && key.isPlain()
+                && key.getValue().equals("<<");
     }
 
     private static int line(Optional<Mark> mark) {

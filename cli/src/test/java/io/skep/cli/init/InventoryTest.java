@@ -35,9 +35,16 @@ class InventoryTest {
                 ansible_user="ann" # comment
                 """);
 
-        assertThat(hosts("hosts")).containsExactly("ann@one:2201", "ann@two:2200", "@::1:2202", "@2001:db8::22:22",
-                "bob@a.example.org:2203", "bob@b.example.org:2203");
-        assertThat(read("hosts").remarks()).anyMatch(remark -> remark.startsWith("hosts:8: the port of two is ignored"));
+        assertThat(hosts("hosts"))
+                .containsExactly(
+                        "ann@one:2201",
+                        "ann@two:2200",
+                        "@::1:2202",
+                        "@2001:db8::22:22",
+                        "bob@a.example.org:2203",
+                        "bob@b.example.org:2203");
+        assertThat(read("hosts").remarks())
+                .anyMatch(remark -> remark.startsWith("hosts:8: the port of two is ignored"));
     }
 
     @Test
@@ -65,13 +72,16 @@ class InventoryTest {
                       hosts: five
                 """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
 
-        assertThat(hosts("production")).containsExactly("ann@one:2201", "@two:2202", "ann@three:2202", "@four:2204", "@five:22");
+        assertThat(hosts("production"))
+                .containsExactly("ann@one:2201", "@two:2202", "ann@three:2202", "@four:2204", "@five:22");
     }
 
     @Test
     void a_directory_is_read_with_its_variable_files_and_ansible_cfg() throws IOException {
         write("ansible.cfg", "[defaults]\ninventory = site\nremote_user = fallback ; comment\nremote_port: 2200\n");
-        write("site/10-hosts", "plain\n[web]\none\ntwo ansible_port=2202\n[web:vars]\nansible_user=inline\nansible_port=1\n");
+        write(
+                "site/10-hosts",
+                "plain\n[web]\none\ntwo ansible_port=2202\n[web:vars]\nansible_user=inline\nansible_port=1\n");
         write("site/more/20.yml", "db:\n  hosts:\n    three:\n");
         write("site/README.md", "Not an inventory\n");
         write("site/old.ini", "ignored\n");
@@ -84,7 +94,11 @@ class InventoryTest {
                 .containsExactly("fallback@plain:2200", "ann@one:2201", "ann@two:2202", "fallback@192.0.2.3:2200")
                 .isEqualTo(hosts("ansible.cfg"));
         assertThat(String.join("\n", read("site").remarks()))
-                .contains("site/old.ini is not read", "-i site/aws_ec2.yml --list", "vault is encrypted", "ansible.cfg is read");
+                .contains(
+                        "site/old.ini is not read",
+                        "-i site/aws_ec2.yml --list",
+                        "vault is encrypted",
+                        "ansible.cfg is read");
     }
 
     @Test
@@ -113,8 +127,14 @@ class InventoryTest {
 
     @Test
     void hosts_without_ssh_are_left_out() throws IOException {
-        write("hosts", "win ansible_connection=winrm\nbox ansible_connection=community.docker.docker\n"
-                + "win2 ansible_shell_type=powershell\none ansible_connection=ansible.builtin.ssh\n");
+        write(
+                "hosts",
+                """
+                win ansible_connection=winrm
+                box ansible_connection=community.docker.docker
+                win2 ansible_shell_type=powershell
+                one ansible_connection=ansible.builtin.ssh
+                """);
 
         assertThat(hosts("hosts")).containsExactly("@one:22");
     }
@@ -122,15 +142,22 @@ class InventoryTest {
     @Test
     void oversized_and_circular_inventories_are_refused() throws IOException {
         for (Map.Entry<String, String> each : Map.of(
-                        "a[1:9999]b[1:9999]c[1:9999]\n", "at most 10000 hosts",
-                        "one:70000\n", "is no port",
-                        "all: " + "[".repeat(500), "nested more than 200",
-                        "all:\n  children:\n    a: &a\n      hosts: x\n      children:\n        b: *a\n", "hold each other",
-                        "all:\n  hosts:\n  - one\n", "hosts:2: expected a mapping")
+                        "a[1:9999]b[1:9999]c[1:9999]\n",
+                        "at most 10000 hosts",
+                        "one:70000\n",
+                        "is no port",
+                        "all: " + "[".repeat(500),
+                        "nested more than 200",
+                        "all:\n  children:\n    a: &a\n      hosts: x\n      children:\n        b: *a\n",
+                        "hold each other",
+                        "all:\n  hosts:\n  - one\n",
+                        "hosts:2: expected a mapping")
                 .entrySet()) {
             write("hosts", each.getKey());
 
-            assertThatThrownBy(() -> hosts("hosts")).isInstanceOf(UserError.class).hasMessageContaining(each.getValue());
+            assertThatThrownBy(() -> hosts("hosts"))
+                    .isInstanceOf(UserError.class)
+                    .hasMessageContaining(each.getValue());
         }
     }
 

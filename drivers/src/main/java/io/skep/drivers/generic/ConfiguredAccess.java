@@ -69,7 +69,21 @@ public record ConfiguredAccess(Path file, Person person) {
         }
         boolean trusts =
                 given(written, "host_key") || given(written, "host_fingerprint") || given(written, "known_hosts");
-        return trusts ? all : filled(all, "known_hosts", one(known.knownHosts()));
+        return trusts ? all : withTrust(all, known);
+    }
+
+    private Entries withTrust(Entries settings, HostSettings known) {
+        ConfiguredTrust trust = new ConfiguredTrust(known);
+        if (known.hostKeyAlias().isPresent()) {
+            return settings.with(
+                    "host_key", Values.text(trust.keyOf(known.hostKeyAlias().get())));
+        }
+        Optional<Path> listing = trust.file();
+        boolean byDefault = known.knownHosts().isEmpty()
+                && listing.equals(Optional.of(person.home().resolve(".ssh/known_hosts")));
+        return byDefault
+                ? settings
+                : filled(settings, "known_hosts", listing.map(this::text).or(() -> one(known.knownHosts())));
     }
 
     /** ssh skips files that do not exist, but a .pub file is enough to select a key of the agent. */

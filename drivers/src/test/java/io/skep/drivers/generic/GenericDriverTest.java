@@ -309,6 +309,40 @@ class GenericDriverTest {
     }
 
     @Test
+    void the_host_key_is_found_in_any_known_hosts_file_and_under_an_alias() throws IOException {
+        Files.writeString(folder.resolve("first"), "@revoked * ssh-ed25519 BBBB\n");
+        Files.writeString(
+                folder.resolve("second"), "web ssh-ed25519 AAAA\nstolen,box ssh-ed25519 BBBB\nbox ssh-ed25519 CCCC\n");
+        Files.writeString(
+                folder.resolve("config"),
+                "UserKnownHostsFile ~/first ~/second\nHost tunnel\nPort 2201\nHostKeyAlias box\n");
+
+        assertThat(configured("web").get("known_hosts")).isEqualTo(Values.text("~/second"));
+        assertThat(configured("stolen").get("known_hosts")).isEqualTo(Values.text("~/first"));
+        assertThat(configured("tunnel").get("host_key")).isEqualTo(Values.text("ssh-ed25519 CCCC"));
+    }
+
+    @Test
+    void canonicalization_is_refused_only_where_it_needs_dns() throws IOException {
+        Files.writeString(folder.resolve("config"), """
+                CanonicalizeHostname yes
+                CanonicalDomains example.org
+                Host web
+                  HostName 192.0.2.1
+                Host 192.0.2.*
+                  User ann
+                """);
+
+        assertThat(configured("web").get("user")).isEqualTo(Values.text("ann"));
+        assertThatThrownBy(() -> configured("short")).hasMessageContaining("config:1: skep does not search");
+    }
+
+    private Entries configured(String alias) {
+        return driver.completed(
+                Values.textEntries(Map.of("address", alias, "ssh_config", "config")), new Folder(folder));
+    }
+
+    @Test
     void a_proxy_command_that_only_forwards_is_a_jump() throws IOException {
         Files.writeString(folder.resolve("config"), "Host web\nProxyCommand ssh -q -p 2200 -W %h:%p bob@gate\n");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));

@@ -4,7 +4,8 @@ import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.provision.ssh.KnownHostsFile.Mark;
+import io.skep.plans.remote.KnownHostsFile;
+import io.skep.plans.remote.KnownHostsFile.Mark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -180,15 +181,15 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
 
     private static List<Known> fromFile(Path file, Endpoint endpoint) {
-        if (!Files.isRegularFile(file)) {
-            return List.of();
-        }
         try {
             List<Known> keys = new ArrayList<>();
-            for (KnownHostsFile.Line line :
-                    KnownHostsFile.read(Files.readString(file)).of(endpoint.address(), endpoint.port())) {
+            for (KnownHostsFile.Line line : KnownHostsFile.read(file).of(endpoint.address(), endpoint.port())) {
                 String place = file + ":" + line.number();
-                keys.add(new Known(line.fingerprint(), Optional.of(line.type()), place, line.mark()));
+                keys.add(new Known(
+                        Fingerprint.of(Base64.getDecoder().decode(line.key())),
+                        Optional.of(line.type()),
+                        place,
+                        line.mark()));
             }
             return List.copyOf(keys);
         } catch (IOException unreadable) {

@@ -31,7 +31,7 @@ final class SftpSession extends SFTPEngine {
     }
 
     /** Starts at the first zero byte: text has none, and the length of the first packet begins with one. */
-    private static final class AfterText extends ChannelInput {
+    static final class AfterText extends ChannelInput {
         private boolean started;
 
         AfterText(InputStream in) {

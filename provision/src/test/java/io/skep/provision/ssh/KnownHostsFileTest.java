@@ -2,6 +2,7 @@ package io.skep.provision.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.remote.KnownHostsFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,5 +1,6 @@
 package io.skep.provision.ssh;
 
+import java.io.ByteArrayInputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -92,6 +93,14 @@ class LoginShellTest {
         assertThatThrownBy(() -> connections.connect("alpha", server.endpointWithSudo("ann", "hush"), Duration.ZERO))
                 .hasMessageContaining("not in the sudoers file")
                 .hasMessageNotContaining("sudo_password");
+    }
+
+    @Test
+    void sftp_skips_text_before_its_first_packet_only() throws IOException {
+        byte[] printed = "Welcome\n\0\0\0\5text\0".getBytes(UTF_8);
+
+        assertThat(new SftpSession.AfterText(new ByteArrayInputStream(printed)).readAllBytes())
+                .isEqualTo("\0\0\0\5text\0".getBytes(UTF_8));
     }
 
     private Connection connect() throws Exception {

@@ -21,8 +21,7 @@ final class ConfigReading {
 
     private static final int DEEPEST = 16;
     private static final Set<String> ADDING = Set.of("identityfile", "certificatefile");
-    private static final Set<String> REFUSED =
-            Set.of("hostkeyalias", "canonicalizehostname", "bindaddress", "bindinterface");
+    private static final Set<String> REFUSED = Set.of("bindaddress", "bindinterface");
 
     /** The keywords that affect where and how skep logs in. */
     private static final Set<String> USED = Set.of(
@@ -34,7 +33,9 @@ final class ConfigReading {
             "identityagent",
             "identitiesonly",
             "proxy",
-            "userknownhostsfile");
+            "userknownhostsfile",
+            "globalknownhostsfile",
+            "hostkeyalias");
 
     private final Hop typed;
     private final Person person;
@@ -58,7 +59,7 @@ final class ConfigReading {
     static Map<String, List<ConfigLine>> of(String name, String text, Hop typed, Person person) {
         ConfigReading reading = new ConfigReading(typed, person);
         reading.read(name, text, 0, Optional.empty());
-        if (reading.finalPassRequested) {
+        if (reading.canonicalizes() || reading.finalPassRequested) {
             // The second pass cannot change the host name any more.
             reading.note(new ConfigLine(name, "hostname", List.of("%h")));
             reading.finalPass = true;
@@ -89,6 +90,23 @@ final class ConfigReading {
                 note(line);
             }
         }
+    }
+
+    /** Whether CanonicalizeHostname asks for a second pass. Fails if the name would depend on a DNS lookup. */
+    private boolean canonicalizes() {
+        List<ConfigLine> lines = found.getOrDefault("canonicalizehostname", List.of());
+        if (lines.isEmpty() || lines.getFirst().word().matches("(?i)no|false")) {
+            return false;
+        }
+        String name = soFar().hostName();
+        int mostDots = found.containsKey("canonicalizemaxdots") ? Integer.MAX_VALUE : 1;
+        boolean complete = name.matches("[\\d.]+|.*:.*")
+                || name.chars().filter(letter -> letter == '.').count() > mostDots;
+        if (found.containsKey("canonicaldomains") && !complete) {
+            throw new UserError(lines.getFirst().place() + ": skep does not search CanonicalDomains for " + name
+                    + "; write its full name in address, or give it a HostName");
+        }
+        return true;
     }
 
     private HostSettings soFar() {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a configuration says of one host, as {@code ssh -G} prints it. Whatever is wrong is a {@link UserError} with the file and the line.
@@ -137,6 +138,25 @@ public final class HostSettings {
                         .map(word -> path(word, line.place()))
                         .toList())
                 .orElse(List.of());
+    }
+
+    /** Every file in which ssh looks for host keys, including the default and global ones. */
+    public List<Path> allKnownHosts() {
+        List<Path> own = first("userknownhostsfile").isPresent()
+                ? knownHosts()
+                : List.of(
+                        person.home().resolve(".ssh/known_hosts"), person.home().resolve(".ssh/known_hosts2"));
+        List<String> global =
+                first("globalknownhostsfile").map(ConfigLine::words).orElse(List.of("/etc/ssh/ssh_known_hosts"));
+        return Stream.concat(
+                        own.stream(),
+                        global.stream().filter(word -> !word.equals("none")).map(Path::of))
+                .toList();
+    }
+
+    /** The name under which the host's key is listed, if that is not its host name. */
+    public Optional<String> hostKeyAlias() {
+        return first("hostkeyalias").map(ConfigLine::word).filter(alias -> !alias.equals("none"));
     }
 
     /** What is said of unknown host keys. It loosens nothing here: those are refused. */

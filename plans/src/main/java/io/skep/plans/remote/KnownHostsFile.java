@@ -1,6 +1,10 @@
-package io.skep.provision.ssh;
+package io.skep.plans.remote;
 
+import io.skep.plans.text.UserFiles;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -14,10 +18,10 @@ import javax.crypto.spec.SecretKeySpec;
  * The lines of an OpenSSH known_hosts file, in the format of sshd(8), SSH_KNOWN_HOSTS FILE FORMAT: plain, hashed and wildcard names,
  * {@code [name]:port}, {@code @revoked}, {@code @cert-authority}. A line that cannot be read matches no host.
  */
-record KnownHostsFile(List<Line> lines) {
+public record KnownHostsFile(List<Line> lines) {
 
     /** What a line says of its key. */
-    enum Mark {
+    public enum Mark {
         /** It is a host's. */
         HOST,
         /** It signs certificates of hosts. */
@@ -26,10 +30,15 @@ record KnownHostsFile(List<Line> lines) {
         REVOKED
     }
 
-    /** One key for one or more hosts; {@code number} counts from 1. */
-    record Line(int number, String names, String type, String fingerprint, Mark mark) {}
+    /** One key for one or more hosts; {@code number} counts from 1, and {@code key} is in base64. */
+    public record Line(int number, String names, String type, String key, Mark mark) {}
 
-    static KnownHostsFile read(String content) {
+    /** Reads a file. One that is missing or not a regular file, such as /dev/null, lists no host. */
+    public static KnownHostsFile read(Path file) throws IOException {
+        return read(Files.isRegularFile(file) ? UserFiles.text(file) : "");
+    }
+
+    public static KnownHostsFile read(String content) {
         List<Line> lines = new ArrayList<>();
         String[] texts = content.split("\n", -1);
         for (int index = 0; index < texts.length; index++) {
@@ -39,7 +48,7 @@ record KnownHostsFile(List<Line> lines) {
     }
 
     /** The keys listed for an address and port, in the order of the file. */
-    List<Line> of(String address, int port) {
+    public List<Line> of(String address, int port) {
         String name = port == 22 ? address : "[" + address + "]:" + port;
         return lines.stream().filter(line -> names(line.names, name)).toList();
     }
@@ -52,9 +61,8 @@ record KnownHostsFile(List<Line> lines) {
         boolean marked = words.getFirst().startsWith("@");
         List<String> rest = marked ? words.subList(1, words.size()) : words;
         if (rest.size() >= 3 && base64(rest.get(2))) {
-            byte[] blob = Base64.getDecoder().decode(rest.get(2));
             Mark mark = marked ? mark(words.getFirst()) : Mark.HOST;
-            lines.add(new Line(number, rest.get(0), rest.get(1), Fingerprint.of(blob), mark));
+            lines.add(new Line(number, rest.get(0), rest.get(1), rest.get(2), mark));
         }
     }
 
