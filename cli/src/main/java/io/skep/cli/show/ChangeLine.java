@@ -46,7 +46,7 @@ final class ChangeLine {
     private static String note(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "";
-            case Change.Create create -> create.resumed() ? "an earlier run began it" : "";
+            case Change.Create create -> create.resumed() ? "exists already" : "";
             case Change.Update update -> names(update.differences());
             case Change.Replace replace ->
                 switch (replace.cause()) {

@@ -24,7 +24,7 @@ final class ChangeText {
         switch (change) {
             case Change.NoOp _ -> untouched(change);
             case Change.Create create -> {
-                head(change, "will be created", create.resumed() ? "an earlier run began it and did not finish" : "");
+                head(change, "will be created", JsonParts.reason(create));
                 body(change, Rows.whole("+", create.after()));
             }
             case Change.Update update -> {

@@ -91,7 +91,8 @@ final class JsonParts {
         return switch (change) {
             case Change.Delete delete -> delete.reason();
             case Change.Forget forget -> forget.reason();
-            case Change.Create create -> create.resumed() ? "an earlier run began it and did not finish" : "";
+            case Change.Create create ->
+                create.resumed() ? "it exists already, at least in part; skep completes its setup" : "";
             case Change.Replace replace ->
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS ->

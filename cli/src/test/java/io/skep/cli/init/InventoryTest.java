@@ -127,9 +127,7 @@ class InventoryTest {
 
     @Test
     void hosts_without_ssh_are_left_out() throws IOException {
-        write(
-                "hosts",
-                """
+        write("hosts", """
                 win ansible_connection=winrm
                 box ansible_connection=community.docker.docker
                 win2 ansible_shell_type=powershell

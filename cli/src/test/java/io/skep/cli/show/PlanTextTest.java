@@ -185,10 +185,11 @@ class PlanTextTest {
     }
 
     @Test
-    void a_creation_that_was_begun_before_says_so() {
+    void creating_what_exists_says_so_without_claiming_an_earlier_run() {
         Plan plan = plan(new Change.Create(Address.parse("host.web"), entries(), true));
 
-        assertThat(shown(plan)).contains("  # (because an earlier run began it and did not finish)\n");
+        assertThat(shown(plan))
+                .contains("  # (because it exists already, at least in part; skep completes its setup)\n");
     }
 
     @Test

@@ -19,7 +19,7 @@ public sealed interface Change {
         }
     }
 
-    /** It is made. {@code resumed} when an earlier run began to make it and did not finish. */
+    /** It is made. {@code resumed} when it exists already: an interrupted run left it, or it predates skep. */
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
         public String sign() {
