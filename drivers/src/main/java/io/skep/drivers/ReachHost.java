@@ -23,6 +23,11 @@ public record ReachHost(Address address, String name) implements Step {
     }
 
     @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         world.connect(address);
         return Entries.NONE;

@@ -34,6 +34,7 @@ import io.skep.swarm.rules.PortsApart;
 import io.skep.swarm.rules.RemoveServicesBeforeNodes;
 import io.skep.swarm.rules.ServicesKeepTheirNetworks;
 import io.skep.swarm.rules.SettingsBetweenNodes;
+import io.skep.swarm.rules.StartFirstNeedsCapacity;
 import io.skep.swarm.rules.SubnetsApart;
 import io.skep.swarm.rules.SubnetsHold;
 import io.skep.swarm.rules.SwarmStays;
@@ -91,6 +92,7 @@ public final class SwarmTypes {
                 new MajorityRemains(),
                 new DrainsAreTold(),
                 new VolumesStayBehind(),
+                new StartFirstNeedsCapacity(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new KeepQuorum(),

@@ -10,14 +10,20 @@ import io.skep.plans.apply.Outcome;
 import io.skep.plans.apply.Preflight;
 import io.skep.plans.apply.Resolving;
 import io.skep.plans.apply.Stop;
+import io.skep.plans.apply.Window;
+import io.skep.plans.failure.Unfit;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.plan.Plan;
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Severity;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.Topology;
 import io.skep.provision.doctor.HostPreflight;
+import io.skep.swarm.node.SwarmPreflight;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -120,8 +126,20 @@ final class Applying {
 
     private Preflight preflight(Listener listener) {
         return looksOver
-                ? new HostPreflight(work.skep().around().pace()::now, listener, new PreflightReport(work.report()))
+                ? (plan, context) -> {
+                    checkSwarm(plan, context);
+                    new HostPreflight(work.skep().around().pace()::now, listener, new PreflightReport(work.report()))
+                            .over(plan, context);
+                }
                 : Preflight.NONE;
+    }
+
+    private void checkSwarm(Plan plan, Window window) throws InterruptedException {
+        List<Diagnostic> found = SwarmPreflight.check(plan, window);
+        work.report().diagnostics(found, ReadSources.of(plan));
+        if (found.stream().anyMatch(each -> each.severity() == Severity.ERROR)) {
+            throw new Unfit("This plan would fail partway, for the reasons above. Nothing was changed.");
+        }
     }
 
     private String unfinished(Plan plan, Outcome outcome, String operation, String took) {
@@ -133,7 +151,9 @@ final class Applying {
         return conditions + "\n" + why + " after " + took + ": of the steps, "
                 + outcome.done().size() + " done, "
                 + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not begun.\n"
-                + "What is done is recorded. To go on from there, type:\n  "
+                + (outcome.missed().isPresent()
+                        ? "Completed steps are in the state. Fix the cause shown above, then run:\n  "
+                        : "What is done is recorded. To go on from there, type:\n  ")
                 + work.skep().typed() + " " + operation + (looksOver ? "" : " -skip-preflight")
                 + work.options().typedAgain(plan.variables().keySet());
     }

@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.show.DoctorText;
 import io.skep.plans.apply.Window;
 import io.skep.plans.remote.Looking;
@@ -25,8 +26,10 @@ import io.skep.swarm.legacy.LegacySurvey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** One examination of a topology's hosts, as a story. Hosts that do not exist yet are left out. */
 record Examination(DoctorText text) {
@@ -74,6 +77,14 @@ record Examination(DoctorText text) {
                         "Mend the connection; nothing else is known of it"));
             }
         }
+        Set<String> unreached = findings.stream()
+                .filter(each -> each.check().equals("reach"))
+                .map(Finding::host)
+                .collect(Collectors.toSet());
+        new ClusterHealth(hosts.state(), window)
+                .findings().stream()
+                        .filter(each -> !unreached.contains(each.host()))
+                        .forEach(findings::add);
         findings.addAll(rules.ofAll(sights));
         List<Port> needed = demands.ports();
         List<Wire> wires = ports && ends.size() > 1

@@ -7,8 +7,8 @@ import io.skep.plans.apply.Stop;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What Ctrl-C and SIGTERM mean to an apply. While it only looks, it ends at once. Once steps run, the first signal lets
- * them end, the second breaks them off, and a third leaves them where they are: the journal makes that harmless.
+ * What Ctrl-C and SIGTERM mean to an apply. While it only looks, it ends at once. Once steps run, the first signal ends
+ * waiting and lets other steps finish, the second breaks them off, and a third leaves them where they are: the journal makes that harmless.
  */
 final class Interruption implements Listener {
     private final Listener next;

@@ -1,6 +1,7 @@
 package io.skep.cli.command;
 
 import io.skep.cli.ExitCode;
+import io.skep.cli.health.ClusterHealth;
 import io.skep.cli.show.Json;
 import io.skep.cli.show.LegacyText;
 import io.skep.cli.show.StatusJson;
@@ -12,6 +13,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.state.State;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.doctor.Finding;
 import io.skep.swarm.legacy.LegacySight;
 import io.skep.swarm.legacy.LegacySurvey;
 import io.skep.swarm.status.SwarmSight;
@@ -56,11 +58,14 @@ public final class StatusCommand implements Callable<Integer> {
             silent = Optional.of(String.valueOf(nobody.getMessage()));
         }
         List<LegacySight> legacy = LegacySurvey.of(survey.window(), engines(survey));
+        List<Finding> networking = new ClusterHealth(state.get(), survey.window()).networking();
         Instant now = work.skep().around().pace().now();
+        StatusText status = new StatusText(state.get(), survey, now, networking);
+        String text = status.text(swarm, silent, new LegacyText(legacy));
         say(
                 options.shown().json()
-                        ? Json.text(StatusJson.of(state.get(), survey, swarm, silent, legacy))
-                        : new StatusText(state.get(), survey, now).text(swarm, silent, new LegacyText(legacy)));
+                        ? Json.text(StatusJson.of(state.get(), survey, swarm, silent, legacy, status.problems()))
+                        : text);
         return silent.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 

@@ -37,9 +37,15 @@ public final class StatusJson {
      *
      * @param silent why no manager answered
      * @param legacy what is there of legacy swarms
+     * @param problems what needs attention, as the text output lists it
      */
     public static Map<String, @Nullable Object> of(
-            State state, Survey survey, Optional<SwarmSight> swarm, Optional<String> silent, List<LegacySight> legacy) {
+            State state,
+            Survey survey,
+            Optional<SwarmSight> swarm,
+            Optional<String> silent,
+            List<LegacySight> legacy,
+            List<String> problems) {
         List<Object> resources = new ArrayList<>();
         for (Address address : state.resources().keySet()) {
             resources.add(resource(address, survey.seen().getOrDefault(address, new Seen.Absent())));
@@ -57,6 +63,7 @@ public final class StatusJson {
                 .with("drift", survey.drift().stream().map(StatusJson::drift).toList())
                 .with("swarm", swarm.map(StatusJson::swarm).orElse(null))
                 .with("legacy_swarm", legacy.stream().map(LegacyJson::of).toList())
+                .with("problems", problems)
                 .withIf(silent.isPresent(), "error", silent.orElse(""))
                 .map();
     }
@@ -108,6 +115,7 @@ public final class StatusJson {
                                         .with("wanted", each.wanted())
                                         .with("update", each.update())
                                         .with("image", each.image())
+                                        .with("recent_failures", each.failures().count())
                                         .map())
                                 .toList())
                 .with(

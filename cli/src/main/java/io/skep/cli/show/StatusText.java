@@ -8,6 +8,7 @@ import io.skep.plans.resource.Seen;
 import io.skep.plans.state.Progress;
 import io.skep.plans.state.State;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.doctor.Finding;
 import io.skep.swarm.node.Drained;
 import io.skep.swarm.status.NodeSight;
 import io.skep.swarm.status.ServiceSight;
@@ -32,10 +33,17 @@ public final class StatusText {
     private final Instant now;
     private final List<String> cares = new ArrayList<>();
 
-    public StatusText(State state, Survey survey, Instant now) {
+    public StatusText(State state, Survey survey, Instant now, List<Finding> networking) {
         this.state = state;
         this.survey = survey;
         this.now = now;
+        networking.forEach(
+                finding -> cares.add(finding.host() + ": " + finding.what() + ". " + finding.remedy() + "."));
+    }
+
+    /** What needs attention, a sentence each. Complete once {@link #text} has been called. */
+    public List<String> problems() {
+        return List.copyOf(cares);
     }
 
     /**
@@ -92,6 +100,11 @@ public final class StatusText {
                 Values.textOf(survey.window().outputs(engine), "version").orElse("");
         if (state.recorded(engine).isEmpty() || stopped(engine)) {
             return version;
+        }
+        if (survey.window().seen(engine) instanceof Seen.Present present
+                && !Values.boolOf(present.values(), "running").orElse(true)) {
+            cares.add("The engine of " + engine.label() + " is not running. Run skep apply to start it.");
+            return (version + " stopped").strip();
         }
         String word = state(engine);
         return word.equals("there") ? version : (version + " " + word).strip();
@@ -157,7 +170,7 @@ public final class StatusText {
         for (NodeSight node : sight.nodes()) {
             String role = node.leader() ? "leader" : node.manager() ? "manager" : "worker";
             nodes.row(
-                    node.hostname(),
+                    node.name().equals(node.hostname()) ? node.name() : node.name() + " (" + node.hostname() + ")",
                     node.reachable() ? role : role + " (unreachable)",
                     node.state(),
                     node.availability(),
@@ -167,12 +180,14 @@ public final class StatusText {
                 cares.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state()
                         + ") is in the swarm, and skep did not bring it there.");
             } else if (!node.state().equals("ready")) {
-                cares.add("Node " + node.hostname() + " is " + node.state()
+                cares.add("Node " + node.name() + " is " + node.state()
                         + (node.trouble().isEmpty() ? "." : "; its engine says: " + node.trouble()));
+            } else if (!node.reachable()) {
+                cares.add("Manager " + node.name() + " is unreachable.");
             }
             node.certificateEnds()
                     .filter(end -> end.isBefore(now.plus(Duration.ofDays(1))))
-                    .ifPresent(end -> cares.add("The certificate of node " + node.hostname() + " ends at " + end
+                    .ifPresent(end -> cares.add("The certificate of node " + node.name() + " ends at " + end
                             + "; the engine renews it by itself while it reaches a manager."));
         }
         sight.authorityEnds()
@@ -191,9 +206,7 @@ public final class StatusText {
                     tasks,
                     service.update(),
                     service.image());
-            if (!service.whole()) {
-                cares.add("Service " + service.name() + ": " + tasks + " tasks.");
-            }
+            service.problems().forEach(problem -> cares.add(problem + ". Run: skep ps " + service.name()));
         }
         return services.isEmpty() ? "" : "\n" + services.text();
     }

@@ -43,7 +43,7 @@ final class StepText {
 
     String stopping(Event.Stopping event) {
         String running = event.running() == 1 ? "The running step is" : "The " + event.running() + " running steps are";
-        return paint.bold("Stopping.") + " " + running + " finished first, and no new one is begun."
+        return paint.bold("Stopping.") + " " + running + " finished first, and no new one is begun. Waiting ends now."
                 + " To break them off too, press Ctrl-C again.";
     }
 

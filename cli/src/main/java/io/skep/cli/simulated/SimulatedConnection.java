@@ -6,6 +6,7 @@ import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.simulated.Fate;
+import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.SimulatedSight;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -101,6 +102,9 @@ final class SimulatedConnection implements Connection {
     }
 
     private Output answer(SimulatedHost host, Command command) {
+        if (host.firewallFlushed() && command.line().equals(ContainerNetworking.COMMAND.line())) {
+            return new Output(0, "Docker's iptables rules are missing from FORWARD\n", "");
+        }
         return host.computer()
                 .answer(command)
                 .map(world::passed)

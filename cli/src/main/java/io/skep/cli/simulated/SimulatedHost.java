@@ -15,6 +15,7 @@ final class SimulatedHost {
     private final FakeEngine engine;
     private @Nullable Instant awayUntil;
     private boolean reboots;
+    private boolean firewallFlushed;
 
     SimulatedHost(Machine machine, SimulatedComputer computer, FakeEngine engine) {
         this.machine = machine;
@@ -47,6 +48,20 @@ final class SimulatedHost {
         computer.fillDisk(full);
     }
 
+    /** Docker's firewall rules are gone until its engine restarts. */
+    void flushFirewall() {
+        firewallFlushed = true;
+    }
+
+    boolean firewallFlushed() {
+        return firewallFlushed;
+    }
+
+    private void restartEngine() {
+        engine.restart();
+        firewallFlushed = false;
+    }
+
     /** It is not reached until then; its engine is not heard of meanwhile. */
     void leave(Instant until, boolean rebooting) {
         awayUntil = until;
@@ -61,7 +76,7 @@ final class SimulatedHost {
             awayUntil = null;
             if (reboots) {
                 computer.reboot();
-                engine.restart();
+                restartEngine();
             }
             heard();
         }
@@ -71,7 +86,7 @@ final class SimulatedHost {
     /** A command was run on it, which may have had its engine start again. */
     void ran(Command command) {
         if (command.line().contains("systemctl restart docker")) {
-            engine.restart();
+            restartEngine();
         }
         heard();
     }

@@ -174,6 +174,23 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
         host(machine(name)).fillDisk(full);
     }
 
+    /** Removes Docker's firewall rules from a host, as reloading a firewall does. They return when its engine restarts. */
+    public synchronized void flushFirewall(String name) {
+        host(machine(name)).flushFirewall();
+    }
+
+    /** Whether a host has lost Docker's firewall rules. */
+    public synchronized boolean firewallFlushed(String name) {
+        return host(machine(name)).firewallFlushed();
+    }
+
+    /** Stops a host's engine behind skep's back. */
+    public synchronized void stopEngine(String name) {
+        SimulatedHost host = host(machine(name));
+        host.computer().stopEngine();
+        host.heard();
+    }
+
     /** From now on a host's clock is so far ahead of the world's; behind where that is negative. */
     public void skew(String name, Duration skew) {
         engine(name).skew(skew);

@@ -55,6 +55,22 @@ class BrokenPromisesTest {
     }
 
     @Test
+    void an_apply_that_fails_after_a_drain_in_a_calm_world() throws InterruptedException {
+        Ending failed = new Ending(
+                APPLY,
+                well.shape(),
+                well.before(),
+                well.plan(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("node.delta/2-MakeWay"),
+                Duration.ZERO,
+                false);
+        assertThat(broken(failed)).contains("RefusedEarly");
+    }
+
+    @Test
     void a_state_that_went_back() throws InterruptedException {
         State now = trial.store().load().orElseThrow();
         State later = new State(now.lineage(), now.serial() + 1, now.topology(), now.resources(), now.outputs());

@@ -60,6 +60,11 @@ class RandomRunsTest {
         play(new Series("replacing", Replacements::scenario, Math.ceilDiv(RUNS, 10)));
     }
 
+    @Test
+    void every_guarantee_holds_when_the_topology_asks_for_the_impossible() throws Exception {
+        play(new Series("mistaken", Mistakes::scenario, Math.ceilDiv(RUNS, 15)));
+    }
+
     private record Series(String name, LongFunction<Scenario> scenarios, long runs) {}
 
     private void play(Series series) throws Exception {

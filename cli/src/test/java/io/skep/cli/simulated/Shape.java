@@ -165,6 +165,9 @@ public record Shape(
         if (settings.containsKey("order") && !size.equals("global")) {
             lines.add("update { order = \"%s\" }".formatted(settings.get("order")));
         }
+        if (settings.containsKey("restart")) {
+            lines.add("restart { condition = \"%s\" }".formatted(settings.get("restart")));
+        }
         if (settings.containsKey("page")) {
             lines.add("config { source = config.page }");
         }

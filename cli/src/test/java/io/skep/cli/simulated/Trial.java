@@ -8,11 +8,9 @@ import io.skep.plans.apply.Event;
 import io.skep.plans.apply.Logins;
 import io.skep.plans.apply.Outcome;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Reach;
+import io.skep.plans.apply.Preflight;
 import io.skep.plans.apply.Setting;
-import io.skep.plans.apply.Step;
 import io.skep.plans.apply.Stop;
-import io.skep.plans.apply.Window;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.plan.PlanOptions;
@@ -30,8 +28,6 @@ import io.skep.plans.topology.Topology;
 import io.skep.plans.topology.TopologyReader;
 import io.skep.swarm.engineapi.Json;
 import io.skep.swarm.fake.FakeSwarm;
-import io.skep.swarm.node.Draining;
-import io.skep.swarm.service.Rebalancing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -89,6 +85,9 @@ public final class Trial implements AutoCloseable {
     private boolean killed;
     private Fate faults = Fate.KIND;
     private int writes;
+    private boolean calm = true;
+    private Stop stop = new Stop();
+    private String stopAt = "";
 
     /** @param name a name no other trial bears that goes on at the same time */
     public Trial(String name) {
@@ -194,7 +193,10 @@ public final class Trial implements AutoCloseable {
                 return process(operation, NOTHING, PlanOptions.DESTROY);
             }
             case "drain", "activate", "rebalance" -> {
-                return process(operation, Optional.empty(), this::operated);
+                return process(
+                        operation,
+                        Optional.empty(),
+                        (setting, _) -> new Planned(Optional.of(OperatorCommands.plan(setting, operation)), List.of()));
             }
             case "saved" -> {
                 return process(operation, Optional.empty(), (_, _) -> new Planned(rival.takes(), List.of()));
@@ -221,6 +223,7 @@ public final class Trial implements AutoCloseable {
 
     /** The world does something to a host, where that is no disaster. */
     private void disturb(String verb, String host) {
+        calm = false;
         if (!world.spares(host)) {
             return;
         }
@@ -228,6 +231,8 @@ public final class Trial implements AutoCloseable {
             case "vanish" -> world.vanish(host);
             case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
             case "cut" -> world.cut(host, Duration.ofMinutes(1));
+            case "crash" -> world.stopEngine(host);
+            case "flush" -> world.flushFirewall(host);
             case "disk" -> world.fillDisk(host, true);
             default -> throw new IllegalArgumentException("nothing is called " + verb);
         }
@@ -252,30 +257,13 @@ public final class Trial implements AutoCloseable {
         });
     }
 
-    /** An operator's command: {@code drain delta}, {@code activate delta}, {@code rebalance}. */
-    private Planned operated(Setting setting, Operation operation) throws InterruptedException, RemoteException {
-        State state = store.load().orElseThrow();
-        Window window = Reach.of(setting, state).window();
-        List<Address> hosts = operation.what().isEmpty() ? List.of() : List.of(Address.of("host", operation.what()));
-        List<Step> steps = switch (operation.verb()) {
-            case "drain" -> {
-                Draining draining = Draining.of(window, hosts);
-                if (!draining.refusals().isEmpty()) {
-                    yield List.of();
-                }
-                yield Draining.drain(draining.others("drain", window), "start-first", false);
-            }
-            case "activate" -> Draining.activate(Draining.of(window, hosts).others("active", window));
-            default -> Rebalancing.of(window, state, List.of()).steps(state);
-        };
-        return new Planned(Optional.of(io.skep.plans.plan.Operation.of(state, steps)), List.of());
-    }
-
     private Ending process(Operation operation, Optional<Shape> shape, Intending intending)
             throws InterruptedException {
         life = operation.kill() != 0 ? Life.until(operation.kill()) : Life.whole();
         faults = operation.faults().isEmpty() ? Fate.KIND : new Faults(operation.faults(), "", world, pace);
         store.enter(life);
+        stop = new Stop();
+        calm &= operation.kill() == 0 && operation.faults().isEmpty();
         disruptions.begin(shape);
         running = true;
         Optional<State> before = store.load();
@@ -290,7 +278,7 @@ public final class Trial implements AutoCloseable {
             plan = planned.plan();
             keeper.reads(planned.refusal());
             if (plan.isPresent()) {
-                outcome = Optional.of(new ApplyStory(setting, new Stop()).tell(plan.get()));
+                outcome = Optional.of(new ApplyStory(setting, stop, preflight(operation)).tell(plan.get()));
             } else {
                 refusal = planned.refusal();
             }
@@ -364,7 +352,24 @@ public final class Trial implements AutoCloseable {
         return ROOMS.completed(topology.orElseThrow());
     }
 
-    private Setting setting() {
+    /** The checks of {@code skep apply}. Those of hosts use threads, so they run only where no seeded fault depends on the order of requests. */
+    private Preflight preflight(Operation operation) {
+        return operation.verb().equals("apply") || operation.verb().equals("destroy")
+                ? new TrialPreflight(calm, pace)
+                : Preflight.NONE;
+    }
+
+    /** Whether no fault, kill or disturbance has happened yet. */
+    public boolean calm() {
+        return calm;
+    }
+
+    /** The user asks to stop when a step of this type begins; empty for never. */
+    void stopAt(String step) {
+        stopAt = step;
+    }
+
+    public Setting setting() {
         return new Setting(
                 FOLDER,
                 ownFolder,
@@ -386,6 +391,9 @@ public final class Trial implements AutoCloseable {
         switch (event) {
             case Event.StepStarted(String id, var step) -> {
                 begunSteps.add(id);
+                if (!stopAt.isEmpty() && id.endsWith(stopAt)) {
+                    stop.ask();
+                }
                 said.add(step.title());
             }
             case Event.StepLine(var _, var _, String line) -> said.add(line);

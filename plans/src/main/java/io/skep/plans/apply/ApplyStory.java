@@ -5,6 +5,7 @@ import io.skep.plans.failure.StalePlan;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.plan.PlanFile;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Change;
 import io.skep.plans.state.Journal;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.Ledger;
@@ -151,9 +152,16 @@ public final class ApplyStory {
             StoredForm form,
             Promised promised) {
         Ownership ownership = Ownership.of(state, plan.topology());
-        Sight sight = new Sight(setting, ownership, looked.facts(), looked.seen());
-        Attempt attempt = new Attempt(sight, book, bookkeeping, promised, new Redaction(), form);
-        return new Executor(plan.steps(), attempt, setting.parallelism(), stop, setting.listener()).run();
+        Set<Address> deleted = plan.changes().stream()
+                .filter(Change.Delete.class::isInstance)
+                .map(Change::address)
+                .collect(Collectors.toSet());
+        Sight sight = new Sight(setting, ownership, looked.facts(), looked.seen(), new Hints(), deleted::contains);
+        Attempt attempt = new Attempt(
+                sight, book, bookkeeping, promised, form, stop, plan.wanted().values());
+        return new Executor(
+                        plan.steps(), plan.wanted().isEmpty(), attempt, setting.parallelism(), stop, setting.listener())
+                .run();
     }
 
     private void close(Journal journal, Book book, Executor.Result result, Bookkeeping bookkeeping) {

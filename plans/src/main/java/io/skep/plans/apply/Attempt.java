@@ -7,6 +7,7 @@ import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Shortage;
 import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Resource;
 import io.skep.plans.state.Intent;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.Progress;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +33,10 @@ final class Attempt {
     private final Book book;
     private final Bookkeeping bookkeeping;
     private final Promised promised;
-    private final Redaction redaction;
+    private final Redaction redaction = new Redaction();
     private final StoredForm form;
+    private final Stop stop;
+    private final Collection<Resource> wanted;
 
     /** How a step ended. */
     sealed interface Ending {
@@ -56,12 +60,20 @@ final class Attempt {
         record Unrecorded(PlannedStep step, Throwable cause) implements Ending {}
     }
 
-    Attempt(Sight sight, Book book, Bookkeeping bookkeeping, Promised promised, Redaction redaction, StoredForm form) {
+    Attempt(
+            Sight sight,
+            Book book,
+            Bookkeeping bookkeeping,
+            Promised promised,
+            StoredForm form,
+            Stop stop,
+            Collection<Resource> wanted) {
         this.sight = sight;
         this.promised = promised;
         this.book = book;
         this.bookkeeping = bookkeeping;
-        this.redaction = redaction;
+        this.stop = stop;
+        this.wanted = wanted;
         this.form = form;
     }
 
@@ -122,15 +134,35 @@ final class Attempt {
         Duration pause = FIRST_PAUSE;
         for (int tries = 1; ; tries++) {
             try {
-                return planned.step().run(world);
+                return planned.step().interruptible()
+                        ? stop.interrupting(() -> planned.step().run(world))
+                        : planned.step().run(world);
+            } catch (GoalMissed missed) {
+                show(missed.output(), world);
+                throw missed;
             } catch (RemoteException failed) {
                 if (!failed.retryable() || tries == TRIES) {
                     throw failed;
                 }
                 world.say("try " + tries + " of " + TRIES + " failed: " + Cause.of(failed));
             }
-            sight.setting().pace().pause(pause);
+            backOff(pause);
             pause = pause.multipliedBy(2);
+        }
+    }
+
+    private void backOff(Duration pause) throws RemoteException, InterruptedException {
+        stop.interrupting(() -> {
+            sight.setting().pace().pause(pause);
+            return true;
+        });
+    }
+
+    /** A user's program may print any secret of the topology, not only those that this apply has resolved. */
+    private void show(List<String> output, StepWorld world) {
+        if (!output.isEmpty()) {
+            wanted.forEach(resource -> redaction.learnSecretsIn(resource.spec(), sight.resolution()));
+            output.forEach(world::say);
         }
     }
 

@@ -13,11 +13,12 @@ import java.util.function.Supplier;
 
 /**
  * Carries out steps: each when everything before it is done, several at once up to a limit, never two with the same target. A failure
- * stops what comes after it and nothing else. Steps run in virtual threads; whoever ends one takes the next itself, and others are
+ * stops what comes after it and, except in a teardown, every {@linkplain Step#disruptive disruptive} step. Steps run in virtual threads; whoever ends one takes the next itself, and others are
  * started only for what is ready beyond that, so that a chain wakes nobody. The work grows with the number of steps and edges, not with their square.
  */
 final class Executor {
     private final List<PlannedStep> steps;
+    private final boolean teardown;
     private final Attempt attempt;
     private final int limit;
     private final Stop stop;
@@ -41,8 +42,9 @@ final class Executor {
     record Result(
             List<String> done, List<Ending.Failed> failed, List<String> skipped, Optional<Throwable> unrecorded) {}
 
-    Executor(List<PlannedStep> steps, Attempt attempt, int limit, Stop stop, Listener listener) {
+    Executor(List<PlannedStep> steps, boolean teardown, Attempt attempt, int limit, Stop stop, Listener listener) {
         this.steps = steps;
+        this.teardown = teardown;
         this.attempt = attempt;
         this.limit = limit;
         this.stop = stop;
@@ -108,7 +110,12 @@ final class Executor {
     }
 
     private Optional<PlannedStep> take() {
-        return stop.asked() == 0 && unrecorded.isEmpty() ? ready.take() : Optional.empty();
+        Optional<PlannedStep> next = stop.asked() == 0 && unrecorded.isEmpty() ? ready.take() : Optional.empty();
+        while (next.isPresent() && next.get().step().disruptive() && !failed.isEmpty() && !teardown) {
+            ready.release(next.get());
+            next = ready.take();
+        }
+        return next;
     }
 
     private void work(PlannedStep first) {

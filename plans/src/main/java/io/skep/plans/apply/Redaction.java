@@ -36,6 +36,17 @@ final class Redaction {
         }
     }
 
+    /** Covers every secret within a value. One that cannot be computed yet has not reached any host. */
+    void learnSecretsIn(Value value, Resolution resolution) {
+        switch (value) {
+            case Items(var items) -> items.forEach(item -> learnSecretsIn(item, resolution));
+            case Entries(var entries) -> entries.values().forEach(entry -> learnSecretsIn(entry, resolution));
+            case Value.Secret _ -> learn(resolution.known(value));
+            case Value.Masked masked -> resolution.find(masked).ifPresent(this::learn);
+            case Text _, Unique _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _ -> {}
+        }
+    }
+
     private void learn(String text) {
         if (text.length() >= SHORTEST) {
             secrets.add(text);

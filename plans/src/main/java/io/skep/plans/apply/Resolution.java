@@ -69,6 +69,11 @@ public final class Resolution {
         };
     }
 
+    /** The value behind a mask; empty while it cannot be computed. */
+    Optional<Value> find(Masked masked) {
+        return resolving.resolve(masked.source(), this::output);
+    }
+
     private Value revealed(Value secret) {
         Value inner = clear(bare(secret));
         revealed.accept(inner);

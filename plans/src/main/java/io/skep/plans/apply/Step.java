@@ -26,4 +26,14 @@ public interface Step {
      * Secrets and later values are resolved through {@link World#resolve} at the moment of use.
      */
     Entries run(World world) throws RemoteException, UserError, InterruptedException;
+
+    /** Whether this step takes something out of service. Once any step of an apply has failed, no such step begins. */
+    default boolean disruptive() {
+        return false;
+    }
+
+    /** Whether this step mostly waits, so that the first request to stop interrupts it. Other steps are allowed to finish. */
+    default boolean interruptible() {
+        return false;
+    }
 }

@@ -117,4 +117,9 @@ record StepWorld(Sight sight, Redaction redaction, String planId, Step step, Sup
     private Resolution resolution() {
         return new Resolution(sight.setting().resolving(), sight.facts()::of, redaction::learn);
     }
+
+    @Override
+    public boolean unwanted(Address address) {
+        return sight.unwanted(address);
+    }
 }

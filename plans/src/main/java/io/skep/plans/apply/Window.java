@@ -31,7 +31,7 @@ public interface Window {
     /** What was seen of a resource earlier in this run; {@link Seen.Absent} where it was not looked at. */
     Seen seen(Address address);
 
-    /** Whether the topology is known not to ask for a resource; only the looks of a plan know. */
+    /** Whether a resource is known to be removed: during planning, because the topology omits it; in a step, because the plan deletes it. */
     default boolean unwanted(Address address) {
         return false;
     }

@@ -1,5 +1,7 @@
 package io.skep.plans.remote;
 
+import java.util.List;
+
 /**
  * All that was asked for was sent, and the cluster ended elsewhere: an update was rolled back, tasks find no node. {@code
  * ending} is one word for how, which scripts can tell apart by the exit code that {@code cli} gives it. Trying again at once
@@ -9,14 +11,25 @@ public final class GoalMissed extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final String ending;
+    private final transient List<String> output;
 
     public GoalMissed(String message, String ending) {
+        this(message, ending, List.of());
+    }
+
+    public GoalMissed(String message, String ending, List<String> output) {
         super(message, false);
+        this.output = List.copyOf(output);
         this.ending = ending;
     }
 
     /** How it ended: {@code rolled-back}. */
     public String ending() {
         return ending;
+    }
+
+    /** What the user's programs printed before they failed. It is shown, but never written to the journal. */
+    public List<String> output() {
+        return output;
     }
 }

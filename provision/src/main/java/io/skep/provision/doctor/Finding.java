@@ -6,7 +6,7 @@ import io.skep.provision.engine.EngineProblem;
  * Something that a person should know of a host.
  *
  * @param fatal whether a swarm cannot work so; else it is a warning
- * @param check one word: {@code disk storage clock pools engine swarm mtu dns kernel port reach system}
+ * @param check one word: {@code disk storage clock pools engine swarm mtu dns kernel port reach system networking node service hostname}
  * @param host whose finding it is, as people call it; empty where it is nobody's alone
  * @param what what is wrong
  * @param remedy what to do

@@ -34,6 +34,8 @@ public final class SimulatedSight {
             String asked = engine.isEmpty() ? "" : "engine " + engine + "\nswarm " + swarm.get() + "\n";
             String host = full ? HEALTHY.replace("disk 20971520", "disk 1024") : HEALTHY;
             return Optional.of(new Output(0, asked + host, ""));
+        } else if (line.equals(ContainerNetworking.COMMAND.line())) {
+            return Optional.of(new Output(0, "", ""));
         } else if (line.startsWith(PortScripts.WATCHES)) {
             return Optional.of(new Output(0, "watching\n", ""));
         } else if (line.startsWith(PortScripts.KNOCKS)) {

@@ -55,6 +55,11 @@ public final class SimulatedEngine {
         return !running.isEmpty();
     }
 
+    /** The daemon exits, as after a crash. */
+    public void stop() {
+        running = "";
+    }
+
     /** Its version where it answers; empty where it does not. */
     public String version() {
         return running;

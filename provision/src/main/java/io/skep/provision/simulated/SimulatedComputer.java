@@ -64,6 +64,11 @@ public final class SimulatedComputer {
         return engine.runs();
     }
 
+    /** Its engine exits, as after a crash. */
+    public synchronized void stopEngine() {
+        engine.stop();
+    }
+
     /** From now on its disk is full, or is not any more. */
     public synchronized void fillDisk(boolean full) {
         diskFull = full;

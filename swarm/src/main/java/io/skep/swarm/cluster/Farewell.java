@@ -4,6 +4,7 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Seen;
+import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Words;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,9 +16,9 @@ public final class Farewell {
 
     private Farewell() {}
 
-    /** What the host says of its place in a swarm. One that was there when the plan was made is waited for; empty, and told, where it stays silent. */
+    /** What the host says of its place in a swarm. One that was running when the plan was made is waited for; empty, and told, where it stays silent. */
     public static Optional<Membership> membership(World world, Address host) throws InterruptedException {
-        Duration limit = world.seen(host) instanceof Seen.Present ? RETURN : Duration.ZERO;
+        Duration limit = expectedToAnswer(world, host) ? RETURN : Duration.ZERO;
         try {
             return Optional.of(Patience.until(
                     world,
@@ -28,5 +29,11 @@ public final class Farewell {
             world.say(host.label() + " does not answer and cannot be asked to leave: " + Words.of(silent));
             return Optional.empty();
         }
+    }
+
+    private static boolean expectedToAnswer(World world, Address host) {
+        boolean engineOff = world.seen(host.as("engine")) instanceof Seen.Present engine
+                && !Values.boolOf(engine.values(), "running").orElse(true);
+        return world.seen(host) instanceof Seen.Present && !world.seen(host).stopped() && !engineOff;
     }
 }

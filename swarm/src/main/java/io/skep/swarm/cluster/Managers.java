@@ -124,7 +124,7 @@ public final class Managers {
                     continue;
                 }
                 others.put(host, Words.of(error));
-                if (!(window.seen(host) instanceof Seen.Absent) || window instanceof World) {
+                if (!isGone(window, host)) {
                     silent.add(Words.of(error));
                 }
             }
@@ -182,6 +182,13 @@ public final class Managers {
             throw new RemoteException(why.get(), true);
         }
         return engine;
+    }
+
+    /** During an apply, a host that was absent may exist by now. One that is stopped and about to be destroyed will never answer again. */
+    private static boolean isGone(Window window, Address host) {
+        return window instanceof World
+                ? window.seen(host).stopped() && window.unwanted(host)
+                : window.seen(host) instanceof Seen.Absent;
     }
 
     /** Hosts that may be managers: those recorded as such, and the one the swarm began on or was restored on. */

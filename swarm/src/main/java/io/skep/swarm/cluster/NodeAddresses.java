@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.apply.Window;
 import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -27,7 +28,12 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     /** As a node's spec asks for them, made addresses on the host itself. */
     public static NodeAddresses of(World world, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
-        Entries asked = world.resolve(nodeSpec);
+        return find(world, host, world.resolve(nodeSpec));
+    }
+
+    /** The same for a spec whose values are known. Fails for good where the host has no such address. */
+    public static NodeAddresses find(Window world, Address host, Entries asked)
+            throws RemoteException, InterruptedException {
         Optional<String> listen = Values.textOf(asked, LISTEN);
         Optional<String> dataPath = Values.textOf(asked, DATA_PATH);
         String advertise = AdvertiseAddress.of(world, host, asked);
@@ -42,7 +48,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
     }
 
     /** Only these of a node's spec. */
-    static Entries asked(Entries nodeSpec) {
+    public static Entries asked(Entries nodeSpec) {
         return Entries.NONE
                 .with(LISTEN, nodeSpec.get(LISTEN))
                 .with(ADVERTISE, nodeSpec.get(ADVERTISE))

@@ -34,9 +34,10 @@ public final class FakeSwarm {
         this.id = id;
         this.cluster = new FakeCluster(id, init, keep);
         this.store = store;
-        this.tasks = new FakeTasks(store);
+
         this.volumes = new FakeVolumes(store);
         this.logs = new FakeLogs(store);
+        this.tasks = new FakeTasks(store, logs);
         this.networks = new FakeNetworks(store, tasks, init);
         this.raft = new Raft(store, engines);
     }
@@ -353,5 +354,10 @@ public final class FakeSwarm {
         ArrayNode hazy = nodes.deepCopy();
         hazy.forEach(node -> ((ObjectNode) node.path("Status")).put("State", "unknown"));
         return hazy;
+    }
+
+    /** From now on, tasks of this image print a line and exit with code 1. */
+    public synchronized void crashes(String image, String lastWords) {
+        tasks.crashes(image, lastWords);
     }
 }

@@ -3,8 +3,10 @@ package io.skep.swarm.fake;
 import io.skep.swarm.engineapi.Json;
 import io.skep.swarm.service.Placing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,16 +20,26 @@ final class FakeTasks {
     /** Docker's default for how many tasks a slot keeps, the current one included. */
     private static final int HISTORY = 5;
 
+    /** Marks a task that was drained under the restart condition "none": its slot stays empty until the service is updated. */
+    private static final String NOT_RESTARTED = "not restarted";
+
     private final FakeStore store;
+    private final FakeLogs logs;
+    private final Map<String, String> crashing = new HashMap<>();
     private final Set<String> lacking = new HashSet<>();
     private String favourite = "";
 
-    FakeTasks(FakeStore store) {
+    FakeTasks(FakeStore store, FakeLogs logs) {
+        this.logs = logs;
         this.store = store;
     }
 
     void lacks(String image) {
         lacking.add(image);
+    }
+
+    void crashes(String image, String lastWords) {
+        crashing.put(image, lastWords);
     }
 
     void has(String image) {
@@ -74,6 +86,15 @@ final class FakeTasks {
                     services.stream().noneMatch(each -> FakeStore.idOf(each).equals(service));
             if (state(task).equals("running") && (orphan || !current(task) || !keepsTasks(task.path("NodeID")))) {
                 set(task, "shutdown", "shutdown", "");
+                if (!orphan
+                        && current(task)
+                        && task.path("Spec")
+                                .path("RestartPolicy")
+                                .path("Condition")
+                                .asString("")
+                                .equals("none")) {
+                    task.withObject("Status").put("Message", NOT_RESTARTED);
+                }
             }
             if (orphan) {
                 store.remove("tasks", FakeStore.idOf(task));
@@ -118,7 +139,15 @@ final class FakeTasks {
                     .anyMatch(task -> global
                             ? task.path("NodeID").asString("").equals(node)
                             : task.path("Slot").asInt(0) == place);
-            if (!there) {
+            boolean abandoned = !global
+                    && mine(service).stream()
+                            .anyMatch(task -> task.path("Slot").asInt(0) == place
+                                    && task.path("Status")
+                                            .path("Message")
+                                            .asString("")
+                                            .equals(NOT_RESTARTED)
+                                    && current(task));
+            if (!there && !abandoned) {
                 pruneHistory(service, place, node);
                 start(service, place, node, job);
             }
@@ -153,6 +182,9 @@ final class FakeTasks {
                             + store.list("nodes").size() + " nodes)");
         } else if (lacking.contains(image)) {
             set(task, "rejected", "shutdown", "No such image: " + image);
+        } else if (crashing.containsKey(image)) {
+            logs.prints(FakeStore.idOf(task), 2, crashing.get(image) + "\n");
+            set(task, "failed", "shutdown", "task: non-zero exit (1)");
         } else if (job) {
             set(task, "complete", "complete", "");
         } else {

@@ -20,6 +20,11 @@ public record AwaitNode(Address address) implements Step {
     }
 
     @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         return new UnlockNode(address).run(world);
     }

@@ -43,6 +43,11 @@ public record CheckUpgraded(Address address, String observe) implements Step {
     }
 
     @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         String why =
                 Values.textOf(world.outputs(address.as("engine")), HELD_BACK).orElse("");

@@ -20,6 +20,9 @@ record Clearance(Address address, String surge, Purpose purpose) {
     /** How a drain ends that would take tasks from a service and give it none elsewhere. */
     static final String REFUSED = "refused";
 
+    static final String LOSS_ADVICE =
+            "Change the restart policy and apply that first, or accept the loss with skep drain -force HOST";
+
     /** Does it; gives the services whose tasks find no other node. */
     List<Standing> make(World world, String id, Noted before) throws RemoteException, InterruptedException {
         leftBehind(world, id).fall(world);
@@ -36,6 +39,13 @@ record Clearance(Address address, String surge, Purpose purpose) {
                 .until(
                         address.label() + ": its tasks do not run elsewhere",
                         now -> now.on(id) == 0 && now.elsewhere(id) >= before.floor(now));
+    }
+
+    /** For each service that draining the node would leave short of tasks for good, a sentence that says so. */
+    static List<String> losses(World world, String id) throws RemoteException, InterruptedException {
+        return Managers.act(world, manager -> Standing.of(manager, world)).stream()
+                .flatMap(service -> service.lossOn(id).stream())
+                .toList();
     }
 
     /** What a run that was broken off gave more and did not take away. */
@@ -57,6 +67,7 @@ record Clearance(Address address, String surge, Purpose purpose) {
 
     private boolean mayRise(Standing service) {
         return service.ours()
+                && service.irreplaceable().isEmpty()
                 && switch (surge) {
                     case Upgrades.ALL -> true;
                     case Upgrades.START_FIRST -> service.overlapping();

@@ -39,6 +39,11 @@ public record DemoteNode(Address address, String swarm) implements Step {
     }
 
     @Override
+    public boolean disruptive() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
             return Entries.NONE;

@@ -40,6 +40,11 @@ record DisplacedService(Standing status, JsonNode spec) {
                 : Optional.empty();
     }
 
+    /** Why draining these nodes would stop tasks of the service for good. */
+    Optional<String> loss(Collection<String> nodeIds) {
+        return nodeIds.stream().flatMap(node -> status.lossOn(node).stream()).findFirst();
+    }
+
     /** Present if its tasks would move to one of these nodes and leave data behind. */
     Optional<Diagnostic> warning(List<ObjectNode> remaining) {
         LocalVolumes volumes = LocalVolumes.of(spec);

@@ -34,6 +34,16 @@ public record DrainNode(Address address) implements Step {
     }
 
     @Override
+    public boolean disruptive() {
+        return true;
+    }
+
+    @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         Optional<String> id = Memberships.recordedId(world, address);
         if (id.isEmpty() || Managers.find(world) instanceof Managers.Found.Gone) {

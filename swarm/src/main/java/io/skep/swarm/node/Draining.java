@@ -57,7 +57,7 @@ public record Draining(
         List<String> refusals = alone(nodes, chosen.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
-                        .flatMap(service -> service.refusal(others).stream())
+                        .flatMap(service -> service.refusal(others).or(() -> service.loss(chosen.values())).stream())
                         .toList());
         return new Draining(
                 nodes,

@@ -32,6 +32,16 @@ public record MakeWay(Address address, String surge) implements Step {
     }
 
     @Override
+    public boolean disruptive() {
+        return true;
+    }
+
+    @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         Optional<String> id = Memberships.recordedId(world, address);
         if (id.isEmpty() || Managers.find(world) instanceof Managers.Found.Gone) {
@@ -48,6 +58,12 @@ public record MakeWay(Address address, String surge) implements Step {
         if (nodes.size() == 1) {
             world.say(address.label() + " is the only node: its tasks stop while its engine is changed");
             return Entries.NONE;
+        }
+        List<String> losses = Clearance.losses(world, id.get());
+        if (!losses.isEmpty()) {
+            throw new RemoteException(
+                    address.label() + " was not drained: " + String.join("; ", losses) + ". " + Clearance.LOSS_ADVICE,
+                    false);
         }
         new Clearance(address, surge, Purpose.ENGINE)
                 .make(world, id.get(), Noted.required(world, address))

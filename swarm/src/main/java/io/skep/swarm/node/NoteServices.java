@@ -59,6 +59,7 @@ public record NoteServices(Address address) implements Step {
                 .forEach(each ->
                         world.say("warning: service " + each.shown() + " before " + address.label() + " is touched"));
         return Noted.of(
+                        id.get(),
                         availability,
                         services,
                         notRunningHere(world, id.get()),

@@ -34,11 +34,21 @@ record Noted(String availability, SortedMap<String, Long> running, List<String> 
         lacking = List.copyOf(lacking);
     }
 
-    static Noted of(String availability, List<Standing> services, Collection<String> notRunningHere, boolean overlay) {
+    static Noted of(
+            String nodeId,
+            String availability,
+            List<Standing> services,
+            Collection<String> notRunningHere,
+            boolean overlay) {
         TreeMap<String, Long> running = new TreeMap<>();
-        services.forEach(each -> running.put(each.id(), each.total()));
+        // Waiting for a task that Swarm will not replace would never end.
+        services.forEach(each ->
+                running.put(each.id(), each.lossOn(nodeId).isPresent() ? each.elsewhere(nodeId) : each.total()));
         TreeSet<String> lacking = new TreeSet<>(notRunningHere);
-        services.stream().filter(Standing::lacking).map(Standing::id).forEach(lacking::add);
+        services.stream()
+                .filter(each -> each.lacking() || each.lossOn(nodeId).isPresent())
+                .map(Standing::id)
+                .forEach(lacking::add);
         return new Noted(availability, running, List.copyOf(lacking), overlay);
     }
 

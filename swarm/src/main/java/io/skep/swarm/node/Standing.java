@@ -23,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param ours whether this state made it or took it up
  * @param overlapping whether its own updates start the new task before the old one is stopped
  * @param running how many tasks run that are meant to, by the id of their node
+ * @param irreplaceable why a task would not be replaced if it stopped, by the id of its node
  * @param homeless why a task of it finds no node; empty where each has one
  */
 record Standing(
@@ -33,6 +34,7 @@ record Standing(
         boolean ours,
         boolean overlapping,
         SortedMap<String, Long> running,
+        SortedMap<String, String> irreplaceable,
         Optional<String> homeless) {
 
     /** All of them; global services and jobs have no number to keep. */
@@ -60,14 +62,19 @@ record Standing(
                         label.getValue().asLong(0)));
         SortedMap<String, Long> running = new TreeMap<>();
         Optional<String> homeless = Optional.empty();
-        for (ObjectNode task : tasks) {
-            if (!task.path("ServiceID").asString("").equals(id)
-                    || !task.path("DesiredState").asString("").equals("running")) {
+        SortedMap<String, String> irreplaceable = new TreeMap<>();
+        List<ObjectNode> own = tasks.stream()
+                .filter(task -> task.path("ServiceID").asString("").equals(id))
+                .toList();
+        for (ObjectNode task : own) {
+            if (!task.path("DesiredState").asString("").equals("running")) {
                 continue;
             }
             String error = task.path("Status").path("Err").asString("");
             if (runs(task)) {
-                running.merge(task.path("NodeID").asString(""), 1L, Long::sum);
+                String node = task.path("NodeID").asString("");
+                running.merge(node, 1L, Long::sum);
+                RestartPolicy.forbidsReplacing(task, own).ifPresent(why -> irreplaceable.put(node, why));
             } else if (task.path("NodeID").asString("").isEmpty() && !error.isEmpty()) {
                 homeless = Optional.of(error);
             }
@@ -80,6 +87,7 @@ record Standing(
                 ServiceType.ours(window, service),
                 spec.path("UpdateConfig").path("Order").asString("").equals("start-first"),
                 running,
+                irreplaceable,
                 homeless);
     }
 
@@ -98,6 +106,12 @@ record Standing(
     /** How many of its tasks run on a node. */
     long on(String nodeId) {
         return running.getOrDefault(nodeId, 0L);
+    }
+
+    /** Says that draining a node would stop a task of this service for good; empty if it would not. */
+    Optional<String> lossOn(String nodeId) {
+        return Optional.ofNullable(irreplaceable.get(nodeId))
+                .map(why -> "Swarm would not replace the tasks of service " + name + ", because " + why);
     }
 
     /** How many of its tasks run at all. */

@@ -37,6 +37,16 @@ public record VacateNode(Address address, String surge, String homeless) impleme
     }
 
     @Override
+    public boolean disruptive() {
+        return true;
+    }
+
+    @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         String id = Memberships.requiredId(world, address);
         Noted before = Noted.required(world, address);
@@ -45,6 +55,13 @@ public record VacateNode(Address address, String surge, String homeless) impleme
         if (alone.isPresent() && homeless.equals(REFUSED)) {
             throw new GoalMissed(address.label() + " was not drained: " + alone.get(), Clearance.REFUSED);
         }
+        List<String> losses = Clearance.losses(world, id);
+        if (!losses.isEmpty() && homeless.equals(REFUSED)) {
+            throw new GoalMissed(
+                    address.label() + " was not drained: " + String.join("; ", losses) + ". " + Clearance.LOSS_ADVICE,
+                    Clearance.REFUSED);
+        }
+        losses.forEach(loss -> world.say("warning: " + loss + ". docker service update --force starts them again"));
         List<Standing> lost = new Clearance(address, surge, Purpose.DRAIN).make(world, id, before);
         if (!lost.isEmpty() && homeless.equals(REFUSED)) {
             Clearance.set(world, id, before.availability());

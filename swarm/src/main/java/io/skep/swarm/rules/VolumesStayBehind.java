@@ -9,19 +9,16 @@ import io.skep.plans.resource.Seen;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.Json;
 import io.skep.swarm.node.DrainNode;
 import io.skep.swarm.node.MakeWay;
 import io.skep.swarm.service.LocalVolumes;
 import io.skep.swarm.service.Placing;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Warns before a plan separates a service from the data in its local volumes: by moving a task to another node, or by removing a host. A plan does not
@@ -54,7 +51,7 @@ public final class VolumesStayBehind implements OrderRule {
             return Optional.empty();
         }
         Placing placing = new Placing(Values.textsOf(running, "constraints"), List.of(), 0);
-        List<Address> affected = allowed(planned, placing, drained);
+        List<Address> affected = PlannedNodes.allowed(planned, placing, drained);
         List<Address> removed = affected.stream()
                 .filter(node -> losesItsHost(planned.change(node.as("host"))))
                 .toList();
@@ -69,7 +66,7 @@ public final class VolumesStayBehind implements OrderRule {
         nodes.addAll(drained);
         boolean moves = Values.textOf(running, "mode").orElse("replicated").equals("replicated")
                 && !affected.isEmpty()
-                && allowed(planned, placing, nodes).size() > 1;
+                && PlannedNodes.allowed(planned, placing, nodes).size() > 1;
         return moves
                 ? Optional.of(volumes.leftBehind(planned.told(service), "This plan drains " + names(affected) + "."))
                 : Optional.empty();
@@ -77,36 +74,6 @@ public final class VolumesStayBehind implements OrderRule {
 
     private static boolean losesItsHost(Change host) {
         return host instanceof Change.Delete || host instanceof Change.Replace;
-    }
-
-    private static List<Address> allowed(Planned planned, Placing placing, Collection<Address> nodes) {
-        return nodes.stream()
-                .filter(node -> placing.mayAllow(document(planned, node)))
-                .toList();
-    }
-
-    /** What a plan knows of a node, in the form of the Engine API. Observed values come first, then those of the topology. */
-    private static ObjectNode document(Planned planned, Address node) {
-        Entries settings = settings(planned, node);
-        Entries outputs = planned.seen(node) instanceof Seen.Present present ? present.outputs() : Entries.NONE;
-        ObjectNode document =
-                Json.object().put("ID", Values.textOf(outputs, "node_id").orElse(""));
-        document.putObject("Status")
-                .put("Addr", Values.textOf(outputs, "address").orElse(""));
-        ObjectNode spec = document.putObject("Spec")
-                .put("Role", Values.textOf(settings, "role").orElse(""));
-        Values.textMapOf(settings, "labels").forEach(spec.putObject("Labels")::put);
-        ObjectNode description = document.putObject("Description")
-                .put("Hostname", Values.textOf(outputs, "hostname").orElse(node.label()));
-        Values.textMapOf(settings(planned, node.as("engine")), "labels")
-                .forEach(description.putObject("Engine").putObject("Labels")::put);
-        return document;
-    }
-
-    private static Entries settings(Planned planned, Address address) {
-        return planned.seen(address) instanceof Seen.Present present
-                ? present.values()
-                : planned.spec(address).orElse(Entries.NONE);
     }
 
     private static String names(List<Address> nodes) {

@@ -2,7 +2,6 @@ package io.skep.swarm.service;
 
 import io.skep.plans.apply.Step;
 import io.skep.plans.apply.World;
-import io.skep.plans.remote.GoalMissed;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -28,6 +27,11 @@ public record ConvergeService(Address address, Entries spec) implements Step {
     }
 
     @Override
+    public boolean interruptible() {
+        return true;
+    }
+
+    @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         Entries wanted = world.resolve(spec);
         Watch watch = new Watch(Names.docker(address), wanted, broken(world), world.now(), world::say);
@@ -35,10 +39,11 @@ public record ConvergeService(Address address, Entries spec) implements Step {
             Reading reading = read(world, wanted);
             switch (watch.judge(reading, world.now())) {
                 case Verdict.Converged() -> {
+                    watch.crashes().ifPresent(crashes -> world.say("warning: " + crashes));
                     Carriage.check(world, address, wanted, reading);
                     return Entries.NONE;
                 }
-                case Verdict.Failed(String why, String ending) -> throw new GoalMissed(why, ending);
+                case Verdict.Failed failed -> throw RolloutFailure.of(world, Names.docker(address), failed);
                 case Verdict.Underway() -> world.pause(PAUSE);
             }
         }

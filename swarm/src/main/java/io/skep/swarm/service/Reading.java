@@ -7,7 +7,9 @@ import io.skep.swarm.engineapi.EngineLook;
 import io.skep.swarm.engineapi.Route;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,11 +18,13 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param wanted how many tasks are asked for
  * @param tasks those made for the present spec
+ * @param outdated how many tasks of an earlier spec still run during an update
  * @param update the state of a rolling update, empty for none
  * @param message what the swarm says of that update
  * @param hostnames by node id
  */
-record Reading(long wanted, List<Sight> tasks, String update, String message, Map<String, String> hostnames) {
+record Reading(
+        long wanted, List<Sight> tasks, long outdated, String update, String message, Map<String, String> hostnames) {
 
     Reading {
         tasks = List.copyOf(tasks);
@@ -38,12 +42,26 @@ record Reading(long wanted, List<Sight> tasks, String update, String message, Ma
                 ? Placing.of(service.path("Spec")).eligible(nodes).size()
                 : Values.longOf(spec, "replicas").orElse(1L);
         JsonNode update = service.path("UpdateStatus");
+        String id = service.path("ID").asString("");
+        List<Sight> current = Services.current(manager, id);
+        boolean updating =
+                Set.of("updating", "paused").contains(update.path("State").asString(""));
         return new Reading(
                 wanted,
-                Services.current(manager, service.path("ID").asString("")),
+                current,
+                updating ? outdated(manager, id, current) : 0,
                 update.path("State").asString(""),
                 update.path("Message").asString(""),
                 hostnames);
+    }
+
+    private static long outdated(EngineLook manager, String id, List<Sight> current)
+            throws RemoteException, InterruptedException {
+        Set<String> updated = current.stream().map(Sight::id).collect(Collectors.toSet());
+        return manager.list(Route.to("/tasks").filtered(Map.of("service", List.of(id)))).stream()
+                .map(Sight::of)
+                .filter(task -> task.running() && !updated.contains(task.id()))
+                .count();
     }
 
     /** The tasks that run and are meant to. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -92,6 +93,16 @@ final class Watch {
             case "updating", "rollback_started" -> underway(reading, now);
             default -> settled(reading, now);
         };
+    }
+
+    /** The tasks that failed while the service was watched; empty if none did. A service that converges anyway may fail again. */
+    Optional<String> crashes() {
+        long count = strikes.values().stream().mapToLong(Set::size).sum();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of("service " + service + " converged, but " + count
+                        + (count == 1 ? " new task" : " new tasks") + " failed on the way ("
+                        + shown.get(strikes.firstKey()) + "). Run: skep logs " + service);
     }
 
     private Verdict settled(Reading reading, Instant now) {
@@ -199,7 +210,10 @@ final class Watch {
                 ? "Job " + service + " did not finish, " + what + ": " + reading.completed() + " of " + reading.wanted()
                         + " tasks are complete"
                 : "Service " + service + " did not converge, " + what + ": "
-                        + reading.running().size() + " of " + reading.wanted() + " tasks run";
+                        + reading.running().size() + " of " + reading.wanted()
+                        + (reading.outdated() == 0
+                                ? " tasks run"
+                                : " updated tasks run, beside " + reading.outdated() + " of the previous version");
         return new Verdict.Failed(amount + (told.isEmpty() ? "" : ". " + told + more), ending);
     }
 }

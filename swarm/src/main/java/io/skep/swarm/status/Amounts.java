@@ -1,6 +1,7 @@
 package io.skep.swarm.status;
 
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,7 +34,12 @@ final class Amounts {
             case "replicated-job" ->
                 mode.path("ReplicatedJob").path("TotalCompletions").asLong(1);
             case "global" ->
-                tasks.stream().filter(task -> desired(task).equals("running")).count();
+                // The replacement of a failed task is "ready" until the restart delay is over.
+                tasks.stream()
+                        .filter(task -> Set.of("running", "ready").contains(desired(task)))
+                        .map(task -> task.path("NodeID").asString(""))
+                        .distinct()
+                        .count();
             default ->
                 tasks.stream().filter(task -> desired(task).equals("complete")).count();
         };

@@ -28,4 +28,10 @@ public record NodeSight(
         String engine,
         String address,
         String trouble,
-        Optional<Instant> certificateEnds) {}
+        Optional<Instant> certificateEnds) {
+
+    /** The topology's name for its host, since hostnames need not be unique; else the hostname. */
+    public String name() {
+        return host.map(Address::label).orElse(hostname);
+    }
+}

@@ -126,7 +126,10 @@ public final class SwarmSurvey {
                     spec.path("TaskTemplate")
                             .path("ContainerSpec")
                             .path("Image")
-                            .asString("")));
+                            .asString(""),
+                    Amounts.mode(spec.path("Mode")).endsWith("job")
+                            ? TaskFailures.NONE
+                            : TaskFailures.of(own, window.now())));
         }
         sights.sort(java.util.Comparator.comparing(ServiceSight::name));
         return sights;

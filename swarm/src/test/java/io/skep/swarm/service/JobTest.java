@@ -79,7 +79,7 @@ class JobTest {
 
     private static Reading reading(String state) {
         Sight task = new Sight("t1", "1", "n1", state, "complete", "", 0);
-        return new Reading(1, List.of(task), "", "", Map.of("n1", "a"));
+        return new Reading(1, List.of(task), 0, "", "", Map.of("n1", "a"));
     }
 
     private List<Step> create(Entries spec) {

@@ -169,16 +169,34 @@ class WatchTest {
         assertThat(watch.judge(waiting, START.plusSeconds(160))).isInstanceOf(Verdict.Failed.class);
     }
 
+    @Test
+    void a_crash_is_reported_even_if_the_update_completes() {
+        Watch watch = watch(Set.of("old"));
+        watch.judge(updated("updating", broken("old", 1, "an earlier failure")), START);
+        assertThat(watch.crashes()).isEmpty();
+        assertThat(watch.judge(
+                        updated("completed", broken("t1", 1, "task: non-zero exit (3)"), running("t2", 1)), START))
+                .isEqualTo(new Verdict.Converged());
+        assertThat(watch.crashes().orElseThrow()).contains("1 new task failed", "non-zero exit (3)", "skep logs web");
+    }
+
+    @Test
+    void a_stuck_update_counts_new_and_old_tasks_separately() {
+        Reading stuck = new Reading(2, List.of(), 2, "paused", "said so", Map.of());
+        assertThat(watch(Set.of()).judge(stuck, START).toString())
+                .contains("0 of 2 updated tasks run, beside 2 of the previous version");
+    }
+
     private Watch watch(Set<String> old) {
         return new Watch("web", Entries.NONE.with("wait", Values.text("1m")), old, START, told::add);
     }
 
     private static Reading reading(long wanted, Sight... tasks) {
-        return new Reading(wanted, List.of(tasks), "", "", Map.of("n1", "charlie"));
+        return new Reading(wanted, List.of(tasks), 0, "", "", Map.of("n1", "charlie"));
     }
 
     private static Reading updated(String state, Sight... tasks) {
-        return new Reading(1, List.of(tasks), state, "said so", Map.of("n1", "charlie"));
+        return new Reading(1, List.of(tasks), 0, state, "said so", Map.of("n1", "charlie"));
     }
 
     private static Sight running(String id, int slot) {

@@ -4,6 +4,7 @@ import io.skep.cli.simulated.Trial;
 import io.skep.plans.apply.Outcome;
 import io.skep.plans.failure.Locked;
 import io.skep.plans.failure.StalePlan;
+import io.skep.plans.failure.Unfit;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class EndsInTime implements Promise {
         return ending.failure()
                 .filter(failure -> !(failure instanceof UserError
                         || failure instanceof StalePlan
+                        || failure instanceof Unfit
                         || failure instanceof Locked
                         || failure instanceof Error))
                 .map(failure -> failure + " at " + List.of(failure.getStackTrace()))

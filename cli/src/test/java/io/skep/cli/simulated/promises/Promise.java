@@ -15,7 +15,7 @@ public interface Promise {
         return getClass().getSimpleName();
     }
 
-    /** Guarantees 1 to 13, in the order of the design; some keep account of what they saw, so each trial has its own. */
+    /** Guarantees 1 to 15, in the order of the design; some keep account of what they saw, so each trial has its own. */
     static List<Promise> all() {
         return List.of(
                 new StateWhole(),
@@ -30,6 +30,8 @@ public interface Promise {
                 new DestroyAsked(),
                 new NodesUnique(),
                 new EndsInTime(),
-                new WithinBatch());
+                new WithinBatch(),
+                new RefusedEarly(),
+                new HonestHealth());
     }
 }

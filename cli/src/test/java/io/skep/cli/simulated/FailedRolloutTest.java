@@ -1,0 +1,62 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FailedRolloutTest {
+    private static final String TILL = """
+        secret "password" { value = sensitive(file("password")) }
+        service "till" {
+          image = "till:1"
+          secret { source = secret.password }
+        }
+        """;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void the_output_of_the_failed_task_is_shown_without_secrets_and_is_not_stored() throws IOException {
+        Files.writeString(directory.resolve("password"), "tiger-lily-9");
+        Fleet fleet = new Fleet(directory, TILL);
+        fleet.swarm().crashes("till:2", "no table for tiger-lily-9");
+        fleet.edit("till:1", "till:2");
+        Left left = fleet.run("apply", "-auto-approve");
+        assertThat(left.exit()).isNotZero();
+        assertThat(left.out())
+                .contains("| no table for (sensitive value)", "skep logs till", "Fix the cause")
+                .doesNotContain("tiger");
+        try (Stream<Path> files = Files.walk(directory.resolve(".skep"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.readString(file, java.nio.charset.StandardCharsets.ISO_8859_1))
+                        .doesNotContain("no table");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        replicas = 3  max_per_node = 1 | true
+        replicas = 2  max_per_node = 1 | false
+        replicas = 2  max_per_node = 1  constraints = ["node.role==worker"] | true
+        mode = "global"  port { target = 80  published = 80  mode = "host" } | true
+        mode = "global"  port { target = 80  published = 80 } | false
+        """)
+    void a_plan_warns_of_a_start_first_update_without_room(String settings, boolean warns) throws IOException {
+        Fleet fleet = new Fleet(
+                directory,
+                "service \"web\" { image = \"web:1\"  update { order = \"start-first\" }  " + settings + " }");
+        fleet.edit("web:1", "web:2");
+        assertThat(fleet.succeeds("plan").contains("has no room for a new task"))
+                .isEqualTo(warns);
+    }
+}

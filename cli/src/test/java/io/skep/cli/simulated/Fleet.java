@@ -1,0 +1,68 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.fake.FakeSwarm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A simulated manager and two workers, with a topology that a test edits. */
+final class Fleet {
+    private static final String HOSTS = """
+        skep { name = "shop" }
+        host "m" {
+          driver "simulated" {}
+          engine { version = "27.5" }
+          swarm { role = "manager" }
+        }
+        host "w" {
+          count = 2
+          driver "simulated" {}
+          engine { version = "27.5" }
+          swarm { role = "worker" }
+        }
+        swarm {}
+        """;
+
+    final FakePace pace = new FakePace();
+    final SimulatedWorld world;
+    private final SimulatedSkep skep;
+    private final Path file;
+
+    /** Applies the hosts and these further blocks. */
+    Fleet(Path directory, String blocks) throws IOException {
+        world = SimulatedWorld.inMemory(directory.resolve(".skep"), pace, Fate.KIND);
+        skep = new SimulatedSkep(directory, world, pace);
+        file = Files.writeString(directory.resolve("main.hcl"), HOSTS + blocks);
+        succeeds("apply", "-auto-approve");
+    }
+
+    void edit(String from, String to) throws IOException {
+        String text = Files.readString(file);
+        assertThat(text).contains(from);
+        Files.writeString(file, text.replace(from, to));
+    }
+
+    String succeeds(String... arguments) {
+        return exits(0, arguments);
+    }
+
+    /** Returns all output, with line breaks and indentation reduced to single spaces. */
+    String exits(int code, String... arguments) {
+        Left left = skep.type(arguments);
+        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(code);
+        return (left.out() + left.err()).replaceAll("\\s+", " ");
+    }
+
+    FakeSwarm swarm() {
+        return world.swarms().iterator().next();
+    }
+
+    Left run(String... arguments) {
+        return skep.type(arguments);
+    }
+}

@@ -1,0 +1,117 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.swarm.engineapi.Json;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Guarantee 14 for the swarm's own steps, and hosts that are known to be off. */
+class SwarmPreflightTest {
+    private static final String ONCE = """
+        service "till" {
+          image    = "till:1"
+          replicas = 3
+          restart { condition = "none" }
+        }
+        """;
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "data_path_addr,192.168.77.0/24,leads to no address",
+        "advertise_addr,eth7,leads to no address",
+        "listen_addr,eth7:2377,leads to no address",
+        "advertise_addr,192.0.2.1,would both advertise"
+    })
+    void an_unusable_address_is_refused_before_any_node_leaves(String field, String value, String reason)
+            throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.edit("role = \"worker\"", "role = \"worker\"  " + field + " = \"" + value + "\"");
+        assertThat(refused(fleet, "apply", "-auto-approve")).contains(reason, "w-1");
+    }
+
+    @Test
+    void tasks_that_would_not_be_replaced_are_not_drained() throws IOException {
+        Fleet fleet = new Fleet(directory, ONCE);
+        String reason = "would not replace the tasks of service till";
+        assertThat(refused(fleet, "drain", "w-0")).contains(reason, "-force");
+        assertThat(refused(fleet, "restart", "w-0", "-auto-approve")).contains(reason);
+        assertThat(refused(fleet, "apply", "-auto-approve", "-replace=host.w[0]"))
+                .contains(reason);
+        fleet.edit("27.5", "28.5");
+        assertThat(refused(fleet, "apply", "-auto-approve")).contains(reason);
+    }
+
+    @Test
+    void a_forced_drain_does_not_wait_for_lost_tasks_and_the_next_apply_succeeds() throws IOException {
+        Fleet fleet = new Fleet(directory, ONCE);
+        assertThat(fleet.succeeds("drain", "-force", "w-0")).contains("would not replace the tasks of service till");
+        assertThat(fleet.succeeds("status")).contains("till: 2/3 tasks");
+        fleet.succeeds("apply", "-auto-approve");
+
+        fleet.succeeds("plan", "-detailed-exitcode");
+    }
+
+    @Test
+    void destroy_is_refused_at_once_while_an_unmanaged_service_runs() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        ObjectNode service = Json.object().put("Name", "theirs");
+        service.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", "theirs:1");
+        fleet.swarm().makeByHand("services", service);
+        fleet.succeeds("status");
+        assertThat(refused(fleet, "destroy", "-auto-approve")).contains("would stop theirs");
+    }
+
+    @Test
+    void destroy_does_not_wait_for_a_manager_that_is_off() throws IOException {
+        Fleet fleet = new Fleet(directory, ONCE + """
+        network "back" {}
+        config "page" { value = "hello" }
+        """);
+        fleet.succeeds("stop", "-all", "-auto-approve");
+
+        Instant start = fleet.pace.now();
+        fleet.succeeds("destroy", "-auto-approve");
+        assertThat(fleet.world.names()).isEmpty();
+        assertThat(Duration.between(start, fleet.pace.now()))
+                .as("simulated time")
+                .isLessThan(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void destroy_is_refused_at_once_if_no_manager_answers() throws IOException {
+        Fleet fleet = new Fleet(directory, ONCE);
+        fleet.world.cut("m", Duration.ofDays(1));
+        assertThat(refused(fleet, "destroy", "-auto-approve"))
+                .contains("No manager can remove the nodes", "-forget-unreachable");
+    }
+
+    @Test
+    void removing_a_stopped_worker_does_not_wait_for_it() throws IOException {
+        Fleet fleet = new Fleet(directory, "");
+        fleet.succeeds("stop", "w-1", "-auto-approve");
+        fleet.edit("count = 2", "count = 1");
+        Instant start = fleet.pace.now();
+        fleet.succeeds("apply", "-auto-approve");
+        assertThat(Duration.between(start, fleet.pace.now()))
+                .as("simulated time")
+                .isLessThan(Duration.ofSeconds(30));
+    }
+
+    private static String refused(Fleet fleet, String... arguments) {
+        int changes = fleet.swarm().changes();
+        String output = fleet.exits(8, arguments);
+        assertThat(fleet.swarm().changes()).isEqualTo(changes);
+        return output;
+    }
+}

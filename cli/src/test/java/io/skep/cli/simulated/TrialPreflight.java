@@ -1,0 +1,34 @@
+package io.skep.cli.simulated;
+
+import io.skep.plans.apply.Pace;
+import io.skep.plans.apply.Preflight;
+import io.skep.plans.failure.Unfit;
+import io.skep.plans.plan.Plan;
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Severity;
+import io.skep.provision.doctor.Finding;
+import io.skep.provision.doctor.HostPreflight;
+import io.skep.swarm.node.SwarmPreflight;
+import java.util.List;
+
+/** The preflight checks of {@code skep apply}, without their output. */
+record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Told {
+    @Override
+    public void over(Plan plan, io.skep.plans.apply.PreflightContext context) throws InterruptedException {
+        List<Diagnostic> errors = SwarmPreflight.check(plan, context).stream()
+                .filter(each -> each.severity() == Severity.ERROR)
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new Unfit(errors.toString());
+        }
+        if (withHosts) {
+            new HostPreflight(pace::now, _ -> {}, this).over(plan, context);
+        }
+    }
+
+    @Override
+    public void line(String text) {}
+
+    @Override
+    public void findings(List<Finding> findings) {}
+}

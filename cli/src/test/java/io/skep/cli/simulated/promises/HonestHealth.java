@@ -1,0 +1,59 @@
+package io.skep.cli.simulated.promises;
+
+import io.skep.cli.health.ClusterHealth;
+import io.skep.cli.show.LegacyText;
+import io.skep.cli.show.StatusText;
+import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulated.Trial;
+import io.skep.plans.plan.Survey;
+import io.skep.plans.plan.SurveyStory;
+import io.skep.plans.state.Progress;
+import io.skep.plans.state.State;
+import io.skep.provision.doctor.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** 15. {@code status} and {@code doctor} never call a cluster healthy while something that they examine is broken. */
+public final class HonestHealth implements Promise {
+    @Override
+    public Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException {
+        Optional<State> state = trial.store().load();
+        List<String> broken =
+                state.map(stored -> brokenHosts(trial.world(), stored)).orElse(List.of());
+        if (broken.isEmpty()) {
+            return Optional.empty();
+        }
+        Survey survey = new SurveyStory(trial.setting()).tell(state.orElseThrow());
+        ClusterHealth health = new ClusterHealth(state.orElseThrow(), survey.window());
+        List<String> doctor = health.findings().stream()
+                .filter(Finding::fatal)
+                .map(Finding::host)
+                .toList();
+        // Without the swarm's own report, so that status cannot pass on what the managers happen to say.
+        StatusText status =
+                new StatusText(state.orElseThrow(), survey, survey.window().now(), health.networking());
+        status.text(Optional.empty(), Optional.empty(), new LegacyText(List.of()));
+        String problems = String.join("\n", status.problems());
+        return brokenHosts(trial.world(), state.orElseThrow()).stream()
+                .filter(broken::contains)
+                .filter(host -> !doctor.contains(host) || !problems.contains(host))
+                .findFirst()
+                .map(host -> host + " is broken; doctor names " + doctor + ", and status says: " + problems);
+    }
+
+    /** By the world's own account, among the hosts whose engines skep has finished installing. */
+    private static List<String> brokenHosts(SimulatedWorld world, State state) {
+        return state.resources().values().stream()
+                .filter(recorded ->
+                        recorded.address().kind().equals("engine") && recorded.progress() == Progress.SETTLED)
+                .filter(engine -> state.recorded(engine.address().as("host"))
+                        .filter(host -> host.progress() == Progress.SETTLED)
+                        .isPresent())
+                .map(engine -> engine.address().label())
+                .filter(host -> !world.has(host)
+                        || !world.engineRuns(host)
+                        || world.engine(host).silenced()
+                        || world.firewallFlushed(host))
+                .toList();
+    }
+}

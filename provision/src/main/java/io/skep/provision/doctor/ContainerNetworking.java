@@ -1,0 +1,59 @@
+package io.skep.provision.doctor;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.Output;
+import io.skep.plans.remote.RemoteException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Checks that what a running engine set up for container traffic is still there. Reloading a firewall removes it, and the engine does not notice. */
+public final class ContainerNetworking {
+    private static final String REMEDY =
+            "Restart the engine (skep restart HOST, or systemctl restart docker on the host), and keep firewall reloads from flushing Docker's rules";
+
+    /** A rootless engine keeps all this in a namespace of its own. The engine may use either iptables backend, or nftables. */
+    public static final Command COMMAND = Command.reading("sh", "-c", """
+        [ ! -e /etc/docker/skep-rootless ] || exit 0
+        [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
+        bridges=$(timeout 20 docker -H unix:///var/run/docker.sock network inspect bridge docker_gwbridge \\
+          --format '{{index .Options "com.docker.network.bridge.name"}}' 2> /dev/null | grep .) || exit 0
+        for bridge in $bridges; do [ -d "/sys/class/net/$bridge" ] || echo "the bridge $bridge is missing"; done
+        [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 1 ] || echo "IP forwarding is off (net.ipv4.ip_forward)"
+        flags=$(tr '\\0' ' ' 2> /dev/null < "/proc/$(cat /var/run/docker.pid 2> /dev/null)/cmdline")
+        file=$(echo "$flags" | sed -n 's/.*--config-file[= ]\\([^ ]*\\).*/\\1/p')
+        settings="$flags $(tr -d ' \\t\\r\\n' 2> /dev/null < "${file:-/etc/docker/daemon.json}")"
+        case $settings in *--iptables=false* | *--iptables=0* | *'"iptables":false'*) exit 0 ;; esac
+        case $settings in *firewall-backend?nftables* | *'"firewall-backend":"nftables"'*)
+          ! command -v nft > /dev/null || nft list table ip docker-bridges > /dev/null 2>&1 || echo "Docker's nftables table is missing"
+          exit 0 ;;
+        esac
+        rules=$(for save in iptables-save iptables-legacy-save iptables-nft-save; do "$save" 2> /dev/null; done)
+        command -v iptables-save > /dev/null || exit 0
+        for chain in PREROUTING FORWARD; do
+          echo "$rules" | grep -q -- "^-A $chain .*-j DOCKER" || echo "Docker's iptables rules are missing from $chain"
+        done
+        """).within(Duration.ofSeconds(40));
+
+    private ContainerNetworking() {}
+
+    /** An error if container traffic is broken on the host; empty if it is not, or if no engine runs there. */
+    public static Optional<Finding> check(String name, Looking host) throws RemoteException, InterruptedException {
+        Output output = host.look(COMMAND);
+        if (!output.ok()) {
+            throw new RemoteException(
+                    name + ": container networking could not be checked: "
+                            + output.err().strip(),
+                    false);
+        }
+        return output.out().isBlank()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        true,
+                        "networking",
+                        name,
+                        "container networking is broken: "
+                                + String.join("; ", output.out().strip().lines().toList()),
+                        REMEDY.replace("HOST", name)));
+    }
+}

@@ -1,0 +1,182 @@
+package io.skep.swarm.node;
+
+import io.skep.plans.apply.Step;
+import io.skep.plans.apply.Window;
+import io.skep.plans.plan.Plan;
+import io.skep.plans.plan.PlannedStep;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Change;
+import io.skep.plans.resource.Seen;
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.cluster.Managers;
+import io.skep.swarm.cluster.NodeAddresses;
+import io.skep.swarm.document.Names;
+import io.skep.swarm.document.Words;
+import io.skep.swarm.engineapi.EngineLook;
+import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.service.RemoveService;
+import io.skep.swarm.service.ServiceType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds what would certainly fail in a plan's swarm steps, before any node is drained (guarantee 14). Changes nothing. */
+public final class SwarmPreflight {
+    private static final Set<String> ON_HOSTS = Set.of("host", "engine");
+
+    private final Plan plan;
+    private final Window window;
+    private final Map<Address, Change> changes = new HashMap<>();
+
+    private SwarmPreflight(Plan plan, Window window) {
+        this.plan = plan;
+        this.window = window;
+        plan.changes().forEach(change -> changes.put(change.address(), change));
+    }
+
+    /** Errors must stop the apply. A host that does not answer is left to the steps, which wait for it. */
+    public static List<Diagnostic> check(Plan plan, Window window) throws InterruptedException {
+        SwarmPreflight preflight = new SwarmPreflight(plan, window);
+        List<Diagnostic> found = new ArrayList<>(preflight.joinAddresses());
+        found.addAll(preflight.drains());
+        return found;
+    }
+
+    private List<Diagnostic> joinAddresses() throws InterruptedException {
+        List<Diagnostic> errors = new ArrayList<>();
+        Map<String, Address> advertised = new HashMap<>();
+        for (JoinNode join : steps(JoinNode.class)) {
+            Address host = join.address().as("host");
+            Entries asked = NodeAddresses.asked(join.spec());
+            boolean named = asked.entries().keySet().stream()
+                    .anyMatch(key -> Values.textOf(asked, key).isPresent());
+            if (!named || !(window.seen(host) instanceof Seen.Present) || !(change(host) instanceof Change.NoOp)) {
+                continue;
+            }
+            try {
+                String address = NodeAddresses.find(window, host, asked).advertise();
+                Address other = advertised.putIfAbsent(address, host);
+                if (other != null) {
+                    errors.add(
+                            Diagnostic.error(
+                                            "Two nodes would advertise one address",
+                                            other.label() + " and " + host.label() + " would both advertise " + address
+                                                    + ".")
+                                    .withHint(
+                                            "Set advertise_addr to an interface or a subnet, which each host resolves to its own address."));
+                }
+            } catch (RemoteException failure) {
+                if (!failure.retryable()) {
+                    errors.add(Diagnostic.error(host.label() + " cannot join the swarm", Words.of(failure) + ".")
+                            .withHint("Correct the address in the host's swarm block."));
+                }
+            }
+        }
+        return errors;
+    }
+
+    private List<Diagnostic> drains() throws InterruptedException {
+        TreeSet<Address> drained = new TreeSet<>();
+        steps(MakeWay.class).forEach(step -> drained.add(step.address()));
+        steps(DrainNode.class).forEach(step -> drained.add(step.address()));
+        if (drained.isEmpty()) {
+            return List.of();
+        }
+        return switch (Managers.find(window)) {
+            case Managers.Found.Gone() -> List.of();
+            case Managers.Found.Silent silent -> withoutManager(silent);
+            case Managers.Found.Reached reached -> {
+                try {
+                    yield change(Cluster.ADDRESS) instanceof Change.Delete
+                            ? unmanagedServices(reached.engine())
+                            : lostTasks(reached.engine(), drained);
+                } catch (RemoteException failure) {
+                    yield List.of(Diagnostic.warning(
+                            "The services could not be checked before the drain", Words.of(failure) + "."));
+                }
+            }
+        };
+    }
+
+    /** A plan that changes a host or an engine may be what brings the managers back, and an election ends by itself. */
+    private List<Diagnostic> withoutManager(Managers.Found.Silent silent) {
+        List<Address> managers = window.having("node", "role", NodeType.MANAGER).stream()
+                .map(node -> node.as("host"))
+                .toList();
+        List<Address> stopped =
+                managers.stream().filter(host -> window.seen(host).stopped()).toList();
+        boolean destroyedWhileOff = managers.stream()
+                .allMatch(host -> window.seen(host) instanceof Seen.Absent
+                        || (stopped.contains(host) && change(host) instanceof Change.Delete));
+        boolean mayRecover = !steps(UnlockNode.class).isEmpty()
+                || (silent.headless().isPresent() && stopped.isEmpty())
+                || changes.values().stream()
+                        .anyMatch(change -> ON_HOSTS.contains(change.address().kind())
+                                && (change instanceof Change.Update || change instanceof Change.Create));
+        if (destroyedWhileOff || mayRecover) {
+            return List.of();
+        }
+        String repair = stopped.isEmpty() ? "Bring a manager back" : "Start the managers with skep start -all";
+        return List.of(Diagnostic.error("No manager can remove the nodes", silent.why() + ".")
+                .withHint(repair + ", or add -forget-unreachable to give up what cannot be reached."));
+    }
+
+    private List<Diagnostic> unmanagedServices(EngineLook manager) throws RemoteException, InterruptedException {
+        List<String> unmanaged = manager.list(Route.to("/services")).stream()
+                .filter(service -> !ServiceType.ours(window, service))
+                .map(service -> service.path("Spec").path("Name").asString("?"))
+                .toList();
+        return unmanaged.isEmpty()
+                ? List.of()
+                : List.of(Diagnostic.error(
+                                "The swarm runs services that skep does not manage",
+                                "Destroying the swarm would stop " + String.join(", ", unmanaged) + ".")
+                        .withHint("Remove them first with docker service rm."));
+    }
+
+    private List<Diagnostic> lostTasks(EngineLook manager, Collection<Address> drained)
+            throws RemoteException, InterruptedException {
+        // The only node is never drained.
+        if (window.outputs("node").size() == 1) {
+            return List.of();
+        }
+        Set<String> removed = steps(RemoveService.class).stream()
+                .map(step -> Names.docker(step.address()))
+                .collect(Collectors.toSet());
+        List<Diagnostic> found = new ArrayList<>();
+        for (Standing service : Standing.of(manager, window)) {
+            for (Address node : removed.contains(service.name()) ? List.<Address>of() : drained) {
+                Memberships.recordedId(window, node).flatMap(service::lossOn).ifPresent(loss -> {
+                    Diagnostic error =
+                            Diagnostic.error("Draining " + node.label() + " would stop tasks for good", loss + ".");
+                    found.add(
+                            change(node) instanceof Change.Delete
+                                    ? error.asWarning()
+                                    : error.withHint(Clearance.LOSS_ADVICE + "."));
+                });
+            }
+        }
+        return found;
+    }
+
+    private Change change(Address address) {
+        return changes.getOrDefault(address, new Change.NoOp(address));
+    }
+
+    private <S extends Step> List<S> steps(Class<S> type) {
+        return plan.steps().stream()
+                .map(PlannedStep::step)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+}

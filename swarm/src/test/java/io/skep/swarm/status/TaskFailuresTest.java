@@ -1,0 +1,67 @@
+package io.skep.swarm.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.swarm.engineapi.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class TaskFailuresTest {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    @Test
+    void a_crash_loop_shows_while_its_newest_task_runs() {
+        assertThat(at(4, task(0, 1, "failed"), task(1, 2, "failed"), task(2, 2, "running")))
+                .isEqualTo(new TaskFailures(2, "exit at 2"));
+    }
+
+    @Test
+    void a_service_recovers_after_a_quiet_period() {
+        ObjectNode[] tasks = {task(0, 600, "failed"), task(600, 600, "running")};
+        assertThat(at(605, tasks).count()).isOne();
+        assertThat(at(611, tasks)).isEqualTo(TaskFailures.NONE);
+    }
+
+    @Test
+    void a_slow_crash_loop_shows_between_crashes() {
+        ObjectNode[] tasks = {task(0, 60, "failed"), task(60, 120, "failed"), task(120, 120, "running")};
+        assertThat(at(179, tasks).count()).isEqualTo(2);
+        assertThat(at(241, tasks)).isEqualTo(TaskFailures.NONE);
+    }
+
+    @Test
+    void failures_before_an_update_do_not_count() {
+        ObjectNode fixed = task(2, 2, "running");
+        fixed.putObject("Spec").put("ForceUpdate", 1);
+        assertThat(at(3, task(0, 1, "failed"), task(1, 2, "failed"), fixed)).isEqualTo(TaskFailures.NONE);
+    }
+
+    @Test
+    void exiting_with_zero_counts_only_for_a_service_that_must_keep_running() {
+        ObjectNode done = task(0, 1, "complete");
+        assertThat(at(2, done).count()).isOne();
+        done.putObject("Spec").putObject("RestartPolicy").put("Condition", "on-failure");
+        assertThat(at(2, done)).isEqualTo(TaskFailures.NONE);
+    }
+
+    private static TaskFailures at(int minute, ObjectNode... tasks) {
+        return TaskFailures.of(List.of(tasks), minute(minute));
+    }
+
+    private static ObjectNode task(int created, int changed, String state) {
+        ObjectNode task =
+                Json.object().put("Slot", 1).put("CreatedAt", minute(created).toString());
+        task.putObject("Status")
+                .put("State", state)
+                .put("Timestamp", minute(changed).toString())
+                .put("Err", "exit at " + changed);
+        return task;
+    }
+
+    private static Instant minute(int minute) {
+        return START.plus(Duration.ofMinutes(minute));
+    }
+}
