@@ -25,7 +25,7 @@ record OtherWorkspaces(SortedMap<String, String> keepers, SortedMap<String, Stri
         Workspace here = skep.workspace();
         TreeMap<String, String> keepers = new TreeMap<>();
         TreeMap<String, String> unread = new TreeMap<>();
-        for (String name : Workspaces.of(skep, given).names()) {
+        for (String name : Workspaces.orLocal(skep, given).names()) {
             if (name.equals(here.name())) {
                 continue;
             }

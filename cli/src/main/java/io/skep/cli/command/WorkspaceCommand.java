@@ -112,19 +112,9 @@ public final class WorkspaceCommand implements Callable<Integer> {
         }
     }
 
-    /** Scripts select a workspace before they supply the variables or credentials that the backend needs. */
     private Workspaces workspaces(VariableOptions variables) {
         Skep skep = Skep.of(spec);
-        List<Given> given = variables.given(skep.directory());
-        try {
-            return Workspaces.of(skep, given);
-        } catch (UserError incomplete) {
-            skep.around()
-                    .err()
-                    .println("Warning: Using only the workspaces of this checkout, not those in the backend. "
-                            + incomplete.getMessage());
-            return Workspaces.local(skep);
-        }
+        return Workspaces.orLocal(skep, variables.given(skep.directory()));
     }
 
     private void use(Workspace wanted, Workspaces workspaces) {

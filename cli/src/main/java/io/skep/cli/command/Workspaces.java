@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import io.skep.plans.failure.UserError;
 import io.skep.cli.Skep;
 import io.skep.plans.state.store.Stores;
 import io.skep.plans.state.store.WorkspaceRegistry;
@@ -17,21 +18,34 @@ final class Workspaces {
     private final Workspace current;
     private final Optional<Remote> remote;
 
-    private record Remote(WorkspaceRegistry registry, StateSettings settings, StoreType.Asked environment) {}
+    private record Remote(WorkspaceRegistry registry, SortedSet<String> registered, StateSettings settings, StoreType.Asked environment) {}
 
     private Workspaces(Workspace current, Optional<Remote> remote) {
         this.current = current;
         this.remote = remote;
     }
 
-    /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if the backend's configuration is incomplete. */
+    /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if its configuration is incomplete or it denies access. */
     static Workspaces of(Skep skep, List<Given> given) {
         Workspace current = skep.workspace();
         StateSettings settings = Keeping.settings(current, skep, given);
         StoreType.Asked environment = Keeping.backendEnvironment(skep);
         return new Workspaces(
                 current,
-                Stores.workspaces(settings, environment).map(registry -> new Remote(registry, settings, environment)));
+                Stores.workspaces(settings, environment).map(registry -> new Remote(registry, registry.names(), settings, environment)));
+    }
+
+    /**
+     * Does the same, but falls back to this checkout's workspaces with a warning. Scripts select a workspace before they supply the backend's
+     * variables, and a pipeline's credentials may be limited to one workspace.
+     */
+    static Workspaces orLocal(Skep skep, List<Given> given) {
+        try {
+            return of(skep, given);
+        } catch (UserError unavailable) {
+            skep.around().err().println("Warning: Using only the workspaces of this checkout, not those in the backend. " + unavailable.getMessage());
+            return local(skep);
+        }
     }
 
     /** Returns the workspaces that this checkout knows without its backend. */
@@ -44,7 +58,7 @@ final class Workspaces {
         if (remote.isEmpty()) {
             return current.names();
         }
-        SortedSet<String> names = new TreeSet<>(remote.get().registry().names());
+        SortedSet<String> names = new TreeSet<>(remote.get().registered());
         names.add(Workspace.DEFAULT);
         for (String name : current.names()) {
             if (!names.contains(name) && hasState(new Workspace(name, current.own()))) {

@@ -1,5 +1,6 @@
 package io.skep.plans.state.store;
 
+import io.skep.plans.failure.Locked;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.Lock;
@@ -53,7 +54,7 @@ final class RemoteStore extends KeptStore {
         if (!workspace.equals(Stores.DEFAULT_WORKSPACE)) {
             try {
                 registry.get().add(workspace);
-            } catch (UserError refused) {
+            } catch (UserError | Locked refused) {
                 // A pipeline's credentials may be limited to the state of its own workspace.
                 warn("The workspace \"" + workspace
                         + "\" cannot be registered in the backend, so other checkouts may not list it. "
