@@ -48,7 +48,8 @@ public final class Main {
             return machine.getAsInt();
         }
         List<String> arguments = EnvironmentWords.with(Arguments.normalise(typed), around.environment());
-        Surroundings escaping = around.escaping(arguments.contains("--no-color"));
+        Surroundings escaping = around.escaping(
+                arguments.stream().takeWhile(argument -> !argument.equals("--")).anyMatch("--no-color"::equals));
         return Shortcut.run(arguments, escaping).orElseGet(() -> new CommandLines(escaping).run(arguments));
     }
 

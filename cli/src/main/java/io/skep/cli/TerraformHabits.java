@@ -54,7 +54,12 @@ final class TerraformHabits {
                     case "--reconfigure", "--backend" ->
                         "skep reads the backend from skep { state { ... } } on every run, so no init is needed. `skep validate` never contacts it.";
                     case "--upgrade", "--get", "--plugin-dir", "--lockfile" -> NO_INIT;
-                    case "--input", "--lock", "--lock-timeout" -> init ? NO_INIT : command.equals("new") ? "Creating a workspace takes no lock, so omit this flag." : null;
+                    case "--input", "--lock", "--lock-timeout" ->
+                        init
+                                ? NO_INIT
+                                : command.equals("new")
+                                        ? "Creating a workspace takes no lock, so omit this flag."
+                                        : null;
                     case "--from-module" -> "To start from an example, run `skep init -example NAME`.";
                     case "--state", "--state-out" ->
                         "The state is in .skep or in the backend of skep { state { ... } }. For a second state, run `skep workspace new NAME`. To export or import one, use `skep state pull` and `skep state push`.";

@@ -82,4 +82,19 @@ class TerraformHabitsTest {
         here.environment("SKEP_" + name, name.startsWith("CLI") ? "-no-color" : "staging");
         assertThat(here.type("plan").err()).isEmpty();
     }
+
+    @Test
+    void a_terraform_block_is_answered() {
+        here.write("backend.hcl", "terraform {}\n");
+
+        assertThat(here.type("plan").err()).contains("Settings go in skep");
+    }
+
+    @Test
+    void a_variable_file_that_only_terraform_loads_is_named_until_it_is_passed() {
+        here.write("size.hcl", "variable \"size\" { default = 1 }\n").write("terraform.tfvars", "size = 2\n");
+
+        assertThat(here.type("plan").out()).contains("terraform.tfvars", "skep.skepvars");
+        assertThat(here.type("plan", "-var-file=terraform.tfvars").out()).doesNotContain("Warning");
+    }
 }

@@ -65,6 +65,9 @@ public record Project(
         Optional<Topology> topology = reader.read(skep.directory(), given)
                 .filter(_ -> !problems.hasErrors())
                 .map(rooms::completed);
+        if (topology.isPresent() || !reader.unsetVariables().isEmpty()) {
+            TerraformVariableFiles.warnings(skep.directory(), given).forEach(problems::add);
+        }
         Resolving resolving = topology.map(read -> resolving(skep, rooms, read.sources(), read.variables(), given))
                 .orElse((_, _) -> Optional.empty());
         return new Project(topology, reader.policies(), problems.list(), reader.files(), resolving, reader);

@@ -1,7 +1,7 @@
 package io.skep.cli.command;
 
-import io.skep.plans.failure.UserError;
 import io.skep.cli.Skep;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.state.store.Stores;
 import io.skep.plans.state.store.WorkspaceRegistry;
 import io.skep.plans.state.store.remote.StoreType;
@@ -18,7 +18,11 @@ final class Workspaces {
     private final Workspace current;
     private final Optional<Remote> remote;
 
-    private record Remote(WorkspaceRegistry registry, SortedSet<String> registered, StateSettings settings, StoreType.Asked environment) {}
+    private record Remote(
+            WorkspaceRegistry registry,
+            SortedSet<String> registered,
+            StateSettings settings,
+            StoreType.Asked environment) {}
 
     private Workspaces(Workspace current, Optional<Remote> remote) {
         this.current = current;
@@ -32,7 +36,8 @@ final class Workspaces {
         StoreType.Asked environment = Keeping.backendEnvironment(skep);
         return new Workspaces(
                 current,
-                Stores.workspaces(settings, environment).map(registry -> new Remote(registry, registry.names(), settings, environment)));
+                Stores.workspaces(settings, environment)
+                        .map(registry -> new Remote(registry, registry.names(), settings, environment)));
     }
 
     /**
@@ -43,7 +48,10 @@ final class Workspaces {
         try {
             return of(skep, given);
         } catch (UserError unavailable) {
-            skep.around().err().println("Warning: Using only the workspaces of this checkout, not those in the backend. " + unavailable.getMessage());
+            skep.around()
+                    .err()
+                    .println("Warning: Using only the workspaces of this checkout, not those in the backend. "
+                            + unavailable.getMessage());
             return local(skep);
         }
     }

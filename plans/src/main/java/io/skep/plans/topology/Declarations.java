@@ -158,7 +158,8 @@ final class Declarations {
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown block", "A topology has no block \"" + block.type() + "\".", block.typeRange());
-            diagnostics.add(Spelling.hint(block.type(), known())
+            diagnostics.add(TerraformBlocks.hint(block.type())
+                    .or(() -> Spelling.hint(block.type(), known()))
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
             return;

@@ -1,7 +1,7 @@
 package io.skep.plans.state.store;
 
-import io.skep.plans.failure.Locked;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.failure.Locked;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
