@@ -116,7 +116,8 @@ final class Authentication {
                 String reason = String.valueOf(lost.getMessage());
                 boolean deliberate = lost.getDisconnectReason() != DisconnectReason.UNKNOWN
                         && lost.getDisconnectReason() != DisconnectReason.CONNECTION_LOST;
-                if (!deliberate && !passwordOffered && banner.isBlank()) {
+                // sshd drops an account that PAM denies without a word, so after any credential this is a refusal.
+                if (!deliberate && offered.isEmpty() && banner.isBlank()) {
                     throw lost;
                 }
                 tooMany = reason.contains("Too many");
@@ -142,7 +143,8 @@ final class Authentication {
                     + user + "; check user, and set key in the driver block to the right key or its .pub file";
         }
         if (disconnected.isPresent() && !tooMany) {
-            return "the login of " + user + " was cut off (" + disconnected.get() + ")";
+            return "the login of " + user + " was cut off (" + disconnected.get()
+                    + "); the account may be expired or denied by PAM, see the log of sshd on the host";
         }
         if (partial && !allowed.contains(KEYS) && !passwordOffered) {
             return "the server accepts the key of " + user + " but also requires " + methods

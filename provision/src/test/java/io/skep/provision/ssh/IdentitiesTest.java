@@ -122,6 +122,16 @@ class IdentitiesTest {
     }
 
     @Test
+    void a_dropped_login_counts_as_a_refusal_and_not_as_a_boot() {
+        server.droppingLogins();
+
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThatThrownBy(() -> connect(server.endpoint())).hasMessageContaining("denied by PAM");
+        }
+        assertThat(server.connections()).isEqualTo(3);
+    }
+
+    @Test
     void a_method_that_the_server_does_not_allow_is_named() {
         assertThatThrownBy(() -> connect(server.endpointWithPassword("hush")))
                 .hasMessageContaining("does not accept passwords")

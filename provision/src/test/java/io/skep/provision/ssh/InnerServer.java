@@ -112,6 +112,15 @@ final class InnerServer implements AutoCloseable {
         return this;
     }
 
+    /** Drops the connection when a key is offered, as sshd does when PAM denies the account. */
+    InnerServer droppingLogins() {
+        server.setPublickeyAuthenticator((_, _, session) -> {
+            session.close(true);
+            return false;
+        });
+        return this;
+    }
+
     /** Disconnects after this many authentication requests. */
     InnerServer allowingTries(int tries) {
         CoreModuleProperties.MAX_AUTH_REQUESTS.set(server, tries);
