@@ -55,7 +55,9 @@ record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             [ -e %1$s ] || exit 0
             for pair in %2$s; do
               file=${pair#*=}
-              if [ "${pair%%%%=*}" = daemon.json ] && [ -L "$file" ] && [ -f "$file" ]; then file=$(readlink -f "$file"); fi
+              if [ "${pair%%%%=*}" = daemon.json ] && [ -L "$file" ] && [ ! -c "$file" ]; then
+                file=$(readlink -f "$file") || continue
+              fi
               if [ -e "%1$s/${pair%%%%=*}" ]; then
                 cp -p "%1$s/${pair%%%%=*}" "$file.skep-old"
                 mv "$file.skep-old" "$file"

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The kind {@code engine}: Docker Engine on a host. {@code engine.x} is on {@code host.x}. */
 public final class EngineType implements ResourceType {
@@ -131,10 +132,17 @@ public final class EngineType implements ResourceType {
         return new EngineLook(window, BundledEngine.exactly(window.folder(), target)).look();
     }
 
-    /** Says what is in the bundle that is asked for. */
+    /** Says what is in the bundle that is asked for, and which leftover settings a first installation overwrites. */
     @Override
     public Pinned pinned(Window window, Resource wanted, Target target, Seen seen) throws InterruptedException {
-        return BundleCheck.pinned(window, wanted, target, seen);
+        Pinned bundle = BundleCheck.pinned(window, wanted, target, seen);
+        if (!(seen instanceof Seen.Absent) || target.recorded().isPresent()) {
+            return bundle;
+        }
+        return new Pinned(
+                bundle.exactly(),
+                Stream.concat(bundle.said().stream(), OverwrittenSettings.ofLeftoverFile(window, wanted).stream())
+                        .toList());
     }
 
     /** An engine that somebody installed: the one of its host, whatever is typed for it. */

@@ -95,6 +95,7 @@ record DetachedScripts(String id) {
         return String.join(
                 "\n",
                 "export LC_ALL=C HOME=/root PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+                LocalEngine.SELECTED,
                 "cd /",
                 "ln -s \"$$\" " + folder + "/begun || exit 0",
                 "sh " + folder + "/command > " + folder + "/out 2>&1 < /dev/null",

@@ -100,7 +100,7 @@ final class SshConnection implements Connection {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Exec.Ended ended = exec(
                 command.line(),
-                command.line(),
+                LocalEngine.SELECTED + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),

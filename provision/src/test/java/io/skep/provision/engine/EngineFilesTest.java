@@ -43,6 +43,19 @@ class EngineFilesTest {
     }
 
     @Test
+    void a_linked_daemon_json_is_restored_through_its_link() throws Exception {
+        Path target = Files.writeString(root.resolve("site.json"), "old");
+        Path daemon = Files.createSymbolicLink(root.resolve("etc/docker/daemon.json"), target);
+
+        run(EngineFiles.KEEP.line());
+        Files.writeString(target, "new");
+        run(EngineFiles.RESTORE.line());
+
+        assertThat(daemon).isSymbolicLink();
+        assertThat(target).hasContent("old");
+    }
+
+    @Test
     void what_a_broken_off_change_kept_is_not_kept_over() throws Exception {
         Path daemon = root.resolve("etc/docker/daemon.json");
         Files.writeString(daemon, "good");

@@ -1,0 +1,111 @@
+package io.skep.cli.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first plan for an engine that skep did not install shows every restart and every setting that is lost. */
+class ExistingEngineTest {
+
+    private static final String RESTART = "Docker Engine will restart";
+    private static final String OVERWRITE = "Existing engine settings will be overwritten";
+    private static final String OWNERS = """
+            {"insecure-registries": ["old.example:5000"], "labels": ["rack=r1"], "mtu": 1400,
+             "log-opts": {"max-size": "5m", "splunk-token": "canary"}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private final AtomicInteger restarts = new AtomicInteger();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    ``                                     | false | ``
+                    labels = { size = "small" }            | false | ``
+                    storage_driver = "overlay2"            | false | ``
+                    data_root = "/var/lib/docker"          | false | ``
+                    storage_opts = []                      | false | ``
+                    options = { mtu = 1400, debug = true } | false | ``
+                    labels = { rack = "r2" }               | false | labels["rack"]: "r1" -> "r2"
+                    insecure_registries = ["new:5000"]     | false | ["old.example:5000"] -> ["new:5000"]
+                    insecure_registries = []               | false | ["old.example:5000"] -> []
+                    options = { mtu = 1300 }               | true  | options["mtu"]: 1400 -> 1300
+                    log_opts = { max-size = "5m" }         | true  | log_opts["splunk-token"]: (sensitive value) -> null
+                    version = "28.5"                       | true  | version: "29.0.2+dfsg1" -> "28.5"
+                    log_driver = "local"                   | true  | ``
+                    environment = { GODEBUG = "x" }        | true  | ``
+                    hardening = "cis"                      | true  | ``
+                    tls { listen = "0.0.0.0" }             | true  | ``
+                    """)
+    void the_first_plan_matches_what_apply_does(String setting, boolean restart, String lost) throws IOException {
+        SimulatedSkep skep = ownersHost("engine {}");
+        assertThat(skep.type("state", "rm", "engine.a").exit()).isZero();
+        write("engine {\n" + setting + "\n}");
+
+        Left plan = skep.type("plan");
+        restarts.set(0);
+        Left apply = skep.type("apply", "-auto-approve");
+
+        String shown = plan.out() + plan.err();
+        assertThat(apply.exit()).as(apply.out() + apply.err()).isZero();
+        assertThat(restarts.get() > 0).isEqualTo(restart);
+        assertThat(shown.contains(RESTART)).as(shown).isEqualTo(restart);
+        assertThat(shown.contains(OVERWRITE)).as(shown).isEqualTo(!lost.isEmpty());
+        assertThat(shown).contains(lost).doesNotContain("canary");
+    }
+
+    @Test
+    void a_file_that_is_there_without_an_engine_is_read_too() throws IOException {
+        SimulatedSkep skep = ownersHost("");
+        write("engine { insecure_registries = [\"new:5000\"] }");
+
+        Left plan = skep.type("plan");
+
+        assertThat(plan.out() + plan.err())
+                .contains(OVERWRITE, "old.example:5000")
+                .doesNotContain(RESTART);
+    }
+
+    @Test
+    void a_later_plan_shows_the_restart_of_an_engine_outside_the_swarm() throws IOException {
+        SimulatedSkep skep = ownersHost("engine {}");
+        write("engine { log_driver = \"local\" }");
+
+        Left plan = skep.type("plan");
+
+        assertThat(plan.out() + plan.err()).contains(RESTART, "on a restarts for log_driver");
+    }
+
+    private SimulatedSkep ownersHost(String engine) throws IOException {
+        FakePace pace = new FakePace();
+        SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, new Fate() {
+            @Override
+            public void before(String place, String act) {
+                restarts.addAndGet(act.contains("systemctl restart docker") ? 1 : 0);
+            }
+
+            @Override
+            public void after(String place, String act) {}
+        });
+        SimulatedSkep skep = new SimulatedSkep(folder, world, pace);
+        write(engine);
+        assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
+        world.write("a", "/etc/docker/daemon.json", OWNERS);
+        return skep;
+    }
+
+    private void write(String engine) throws IOException {
+        Files.writeString(folder.resolve("main.hcl"), "host \"a\" {\n  driver \"simulated\" {}\n" + engine + "\n}\n");
+    }
+}
