@@ -1,6 +1,7 @@
 package io.skep.drivers;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +30,7 @@ public record CloudImage(String source, Optional<String> checksum) {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(folder -> !folder.isEmpty())
                 .map(Path::of)
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
+                .orElseGet(() -> LocalPaths.home().resolve(".cache"))
                 .resolve("skep");
     }
 

@@ -25,6 +25,6 @@ public record CreateHost(Address address, String driver, String name, Entries se
         Driver maker = Drivers.named(driver);
         Site site = maker.adopts() ? Site.adopting(world, settings) : Site.of(world, settings);
         Found host = Turns.create(maker, site, tag);
-        return HostType.outputsOf(name, host);
+        return HostType.outputsOf(site, name, host);
     }
 }

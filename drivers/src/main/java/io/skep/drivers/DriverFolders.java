@@ -1,6 +1,7 @@
 package io.skep.drivers;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ record DriverFolders(Path users, List<String> bundled, Optional<Path> installed)
         Path users = Optional.ofNullable(System.getenv("SKEP_DRIVERS"))
                 .filter(text -> !text.isBlank())
                 .map(Path::of)
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".skep", "drivers"));
+                .orElseGet(() -> LocalPaths.home().resolve(".skep/drivers"));
         return new DriverFolders(users, BUNDLED, Installation.resolve("drivers"));
     }
 

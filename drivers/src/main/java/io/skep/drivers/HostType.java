@@ -3,6 +3,7 @@ package io.skep.drivers;
 import io.skep.plans.apply.Step;
 import io.skep.plans.apply.Window;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +38,9 @@ public final class HostType implements ResourceType {
     public static final String KIND = "host";
 
     private static final String SIMULATED = "simulated";
+
+    /** The drivers that are known to resolve their path settings with {@link Site#path}. Others get them as written. */
+    private static final Set<String> PORTABLE_SETTINGS = Set.of("generic", "aws");
 
     /** Seen of a host beside its spec, for who has to know whether a change of it starts it again. */
     private static final String RESTARTED_BY = "restarted_by";
@@ -74,7 +79,11 @@ public final class HostType implements ResourceType {
 
     private static Entries completed(Item item, String driver, Entries written) {
         try {
-            return Drivers.named(driver).completed(written, item.beside());
+            Entries settings = Drivers.named(driver).completed(written, item.beside());
+            return PORTABLE_SETTINGS.contains(driver)
+                    ? HostPaths.mapSettings(
+                            settings, new LocalPaths(item.beside().path("."))::portable)
+                    : settings;
         } catch (UserError wrong) {
             item.problems().error("Wrong driver settings", item.address() + ": " + wrong.getMessage(), item.place());
             return written;
@@ -124,7 +133,7 @@ public final class HostType implements ResourceType {
                         : new Seen.Absent();
             }
             return host.isPresent()
-                    ? present(spec, host.get(), target.recorded().isPresent())
+                    ? present(site, spec, host.get(), target.recorded().isPresent(), target.outputs())
                     : new Seen.Absent(driver.remains(site, tag).orElse(""));
         } catch (ForeignHost foreign) {
             return new Seen.Foreign(foreign.why());
@@ -149,9 +158,10 @@ public final class HostType implements ResourceType {
         HostSpec spec = HostSpec.of(target.address(), target.spec());
         HostTag tag = new HostTag(window.ownership(), target.address(), spec.name());
         try {
+            Site site = Site.of(window, HostSpec.forLooking(target));
             return Optional.of(Drivers.named(spec.driver())
-                    .adopt(Site.of(window, HostSpec.forLooking(target)), tag, id)
-                    .map(host -> present(spec, host, true))
+                    .adopt(site, tag, id)
+                    .map(host -> present(site, spec, host, true, Entries.NONE))
                     .orElseGet(Seen.Absent::new));
         } catch (ForeignHost foreign) {
             return Optional.of(new Seen.Foreign(foreign.why()));
@@ -186,25 +196,32 @@ public final class HostType implements ResourceType {
     }
 
     /** A host that nobody recorded is not ready: creating it again is what records it. */
-    private static Seen present(HostSpec spec, Found host, boolean recorded) {
+    private static Seen present(Site site, HostSpec spec, Found host, boolean recorded, Entries known) {
         HostSpec seen = new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
-        Entries values = seen.toEntries(host.ready() && recorded);
+        // A missing key says nothing about the host, so it is not drift. MissingKeys refuses the plan.
+        boolean ready = host.ready()
+                || (host.endpoint().isPresent()
+                        && new LocalPaths(site.folder())
+                                .missingGeneratedKey(known)
+                                .isPresent());
+        Entries values = seen.toEntries(ready && recorded);
         if (host.endpoint().isEmpty()) {
             values = values.with(Seen.STOPPED, Values.bool(true));
         }
         List<String> restartedBy = Drivers.named(spec.driver()).restartedBy();
         return new Seen.Present(
                 restartedBy.isEmpty() ? values : values.with(RESTARTED_BY, Values.texts(restartedBy)),
-                outputsOf(spec.name(), host));
+                outputsOf(site, spec.name(), host));
     }
 
     /** Whatever a host's resource tells others: its endpoint, its name and the driver's id. */
-    static Entries outputsOf(String name, Found host) {
+    static Entries outputsOf(Site site, String name, Found host) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         host.endpoint().ifPresent(endpoint -> {
             // What an earlier endpoint had and this one has not must not go on counting.
             Endpoint.OUTPUTS.forEach(key -> outputs.put(key, Value.NOTHING));
-            outputs.putAll(endpoint.toOutputs().entries());
+            outputs.putAll(HostPaths.portableOutputs(endpoint.toOutputs(), site.folder(), site.settings())
+                    .entries());
         });
         outputs.put("name", Values.text(name));
         outputs.put("id", Values.text(host.id()));

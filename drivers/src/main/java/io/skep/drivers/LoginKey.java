@@ -1,5 +1,7 @@
 package io.skep.drivers;
 
+import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GeneratedKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The key pair with which skep logs in to every host that a driver makes for a topology; made at first use. Safe for several threads. */
@@ -16,12 +19,14 @@ public final class LoginKey {
     /** For all drivers, as their pairs share a folder. */
     private static final Object ONE_AT_A_TIME = new Object();
 
+    private final Path dataDirectory;
     private final Path folder;
     private final String driver;
 
     /** The key pair that a driver has for the topology of a site. */
     public LoginKey(Site site, String driver) {
-        this.folder = site.ownFolder().resolve("keys");
+        this.dataDirectory = site.ownFolder();
+        this.folder = dataDirectory.resolve(GeneratedKeys.SSH);
         this.driver = driver;
     }
 
@@ -35,19 +40,35 @@ public final class LoginKey {
         return Files.exists(file());
     }
 
-    /** The public line, of a pair made now where there is none. */
+    /** Returns the public key, and generates the pair if there is none. If the state is encrypted, the backend has the pair when this returns. */
     public String ensure() {
         try {
+            String line;
             synchronized (ONE_AT_A_TIME) {
                 if (!exists()) {
                     make();
                 }
-                return Files.readString(publicFile()).strip();
+                line = publicLine();
             }
+            GeneratedKeys.upload(dataDirectory);
+            return line;
         } catch (IOException failed) {
             throw new UncheckedIOException(
                     "cannot keep the key pair of the driver " + driver + " in " + folder, failed);
         }
+    }
+
+    /** The private key decides: its .pub file may be missing, or left over from another key. */
+    private String publicLine() throws IOException {
+        Optional<String> derived = SshKey.publicKeyOf(file());
+        String written =
+                Files.exists(publicFile()) ? Files.readString(publicFile()).strip() : "";
+        if (!written.isEmpty() && derived.map(written::startsWith).orElse(true)) {
+            return written;
+        }
+        return derived.map(key -> key + " skep-" + driver)
+                .orElseThrow(() -> new UserError(file() + " is not an OpenSSH private key, and " + publicFile()
+                        + " is missing. Copy both files from a machine that has them."));
     }
 
     private void make() throws IOException {

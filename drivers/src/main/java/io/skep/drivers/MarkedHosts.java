@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 public record MarkedHosts(List<Host> hosts, SortedMap<String, String> silent, SortedSet<String> closed) {
 
     /** A host and the driver that made it. */
-    public record Host(String driver, Tagged tagged) {
+    public record Host(String driver, Tagged tagged, Entries outputs) {
 
         /** The lineage of the state that it belongs to. */
         public String lineage() {
@@ -34,8 +34,7 @@ public record MarkedHosts(List<Host> hosts, SortedMap<String, String> silent, So
         public Owned owned() {
             HostTag tag = tagged.tag();
             HostSpec spec = new HostSpec(driver, tag.name(), tagged.host().settings());
-            return new Owned(
-                    tag.address(), tag.owner(), spec.toEntries(true), HostType.outputsOf(tag.name(), tagged.host()));
+            return new Owned(tag.address(), tag.owner(), spec.toEntries(true), outputs);
         }
     }
 
@@ -61,7 +60,10 @@ public record MarkedHosts(List<Host> hosts, SortedMap<String, String> silent, So
             Site site = new Site(window.ownership(), window.folder(), window.ownFolder(), Entries.NONE, unasked::add);
             try {
                 for (Tagged tagged : driver.ours(site)) {
-                    hosts.add(new Host(driver.name(), tagged));
+                    hosts.add(new Host(
+                            driver.name(),
+                            tagged,
+                            HostType.outputsOf(site, tagged.tag().name(), tagged.host())));
                 }
             } catch (NotSetUp missing) {
                 closed.add(driver.name());

@@ -60,7 +60,7 @@ public record PowerHost(Address address, String driver, String name, Entries set
         powered(driver, name).power(site, tag, wanted);
         return switch (wanted) {
             case OFF, KILLED, SAVED -> Entries.NONE;
-            case ON -> HostType.outputsOf(name, started(finder, site, tag));
+            case ON -> HostType.outputsOf(site, name, started(finder, site, tag));
         };
     }
 

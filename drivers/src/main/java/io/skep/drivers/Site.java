@@ -3,7 +3,7 @@ package io.skep.drivers;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.Window;
 import io.skep.plans.apply.World;
-import io.skep.plans.local.HomeDirectory;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -41,11 +41,6 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
 
     /** A path as people write it: {@code ~/} is the home folder, a relative one starts at the topology's folder. */
     public Path path(String written) {
-        Path home = HomeDirectory.of(System.getenv());
-        if (written.equals("~") || written.startsWith("~/")) {
-            return home.resolve(written.substring(Math.min(2, written.length())))
-                    .normalize();
-        }
-        return folder.resolve(written).toAbsolutePath().normalize();
+        return new LocalPaths(folder).resolve(written);
     }
 }

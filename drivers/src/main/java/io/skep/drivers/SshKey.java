@@ -4,7 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
@@ -12,6 +16,7 @@ import java.security.SecureRandom;
 import java.security.interfaces.EdECPrivateKey;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * An ed25519 key pair in OpenSSH's formats: the private key file as PROTOCOL.key of OpenSSH describes it, without a
@@ -20,6 +25,7 @@ import java.util.Base64;
 public final class SshKey {
 
     private static final String TYPE = "ssh-ed25519";
+    private static final String MAGIC = "openssh-key-v1\0";
     private static final int RAW = 32;
 
     private final byte[] seed;
@@ -43,6 +49,38 @@ public final class SshKey {
         } catch (NoSuchAlgorithmException missing) {
             throw new IllegalStateException("this Java has no Ed25519", missing);
         }
+    }
+
+    /** Reads the public key, {@code TYPE BASE64}, from a private key file. Returns empty if the file is not in OpenSSH's format. */
+    public static Optional<String> publicKeyOf(Path privateFile) throws IOException {
+        String text = Files.readString(privateFile, StandardCharsets.ISO_8859_1);
+        try {
+            ByteBuffer file = ByteBuffer.wrap(Base64.getMimeDecoder().decode(text.replaceAll("-----[A-Z ]+-----", "")));
+            byte[] magic = new byte[MAGIC.length()];
+            file.get(magic);
+            if (!MAGIC.equals(new String(magic, StandardCharsets.US_ASCII))) {
+                return Optional.empty();
+            }
+            readString(file); // cipher
+            readString(file); // key derivation function
+            readString(file); // its options
+            file.getInt(); // number of keys
+            byte[] blob = readString(file);
+            String type = new String(readString(ByteBuffer.wrap(blob)), StandardCharsets.US_ASCII);
+            return Optional.of(type + " " + Base64.getEncoder().encodeToString(blob));
+        } catch (IllegalArgumentException | BufferUnderflowException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] readString(ByteBuffer buffer) {
+        int length = buffer.getInt();
+        if (length < 0 || length > buffer.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        byte[] content = new byte[length];
+        buffer.get(content);
+        return content;
     }
 
     /** {@code ssh-ed25519 AAAA... comment}. */
@@ -69,7 +107,7 @@ public final class SshKey {
             }
         });
         byte[] file = bytes(out -> {
-            out.write("openssh-key-v1\0".getBytes(StandardCharsets.US_ASCII));
+            out.write(MAGIC.getBytes(StandardCharsets.US_ASCII));
             string(out, "none".getBytes(StandardCharsets.US_ASCII));
             string(out, "none".getBytes(StandardCharsets.US_ASCII));
             string(out, new byte[0]);

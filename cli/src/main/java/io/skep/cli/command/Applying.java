@@ -75,6 +75,7 @@ final class Applying {
 
     /** Applies a plan that needs no approval. Changes to this machine are not part of the plan, so they still need it. */
     ExitCode apply(Plan plan, Resolving resolving, String operation) throws InterruptedException {
+        work.requireKeys(plan);
         LocalChanges local = LocalChanges.neededBy(plan);
         local.announce(work.report());
         if (!approved && !local.approvedBy(work.skep().around(), shown)) {

@@ -2,6 +2,7 @@ package io.skep.cli.command;
 
 import io.skep.cli.Skep;
 import io.skep.plans.plan.Plan;
+import io.skep.plans.state.keys.KeyDirectory;
 import io.skep.plans.state.seal.Sealing;
 import io.skep.plans.state.store.KeptStore;
 import io.skep.plans.state.store.StateKeys;
@@ -59,7 +60,7 @@ public record Keeping(Skep skep, Workspace workspace, StateSettings settings, Se
         KeptStore store =
                 skep.around().rooms().get().store(settings, workspace.folder(), sealing, backendEnvironment(skep));
         store.onChange(skep::markChanged);
-        return store;
+        return store.sharingKeys(new KeyDirectory(workspace.folder()), sealing, new CheckoutKeys(workspace.folder()));
     }
 
     /** The same with keys that were made already, unless this one has keys that those are not. */

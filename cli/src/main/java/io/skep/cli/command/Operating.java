@@ -79,7 +79,9 @@ final class Operating {
     /** Does steps one after the other; empty where all are done, else the exit code, and what to type is said. */
     Optional<ExitCode> carriedOut(List<Step> steps, String typed) throws InterruptedException {
         State state = work.store().load().orElseThrow();
-        return carriedOut(Operation.of(state, steps), UnaryOperator.identity(), typed);
+        Plan plan = Operation.of(state, steps);
+        work.requireKeys(plan);
+        return carriedOut(plan, UnaryOperator.identity(), typed);
     }
 
     /** The same with a plan, for the state that {@code where} puts in place of the topology's. */

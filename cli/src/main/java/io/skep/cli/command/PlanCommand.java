@@ -7,6 +7,7 @@ import io.skep.plans.plan.PlanFile;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.Topology;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,7 +62,8 @@ public final class PlanCommand implements Callable<Integer> {
         String apply = options.skep().typed() + (destroy && file.isEmpty() ? " destroy" : " apply");
         Set<String> open = plan.variables().keySet();
         return file.map(path -> "\nThe plan is saved. To do exactly this, type:\n  " + apply
-                        + options.planning().typedVariables(open) + " " + path)
+                        + options.planning().typedVariables(open) + " "
+                        + io.skep.plans.remote.Command.quoted(List.of(path.toString())))
                 .orElseGet(() ->
                         "\nTo do this, type:\n  " + apply + options.planning().typedAgain(open));
     }

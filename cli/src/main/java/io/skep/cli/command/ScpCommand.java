@@ -6,6 +6,7 @@ import io.skep.cli.copy.Copying;
 import io.skep.cli.copy.LocalFiles;
 import io.skep.cli.copy.Place;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.state.State;
@@ -52,8 +53,10 @@ public final class ScpCommand implements Callable<Integer> {
                 .orElseThrow(() -> new UserError("Nothing is recorded here: no host is known. To"
                         + " make or adopt those of the topology, type: "
                         + work.skep().typed() + " apply"));
-        Function<Address, Entries> outputs =
-                address -> state.recorded(address).map(Recorded::outputs).orElse(Entries.NONE);
+        Function<Address, Entries> outputs = address -> state.recorded(address)
+                .map(Recorded::outputs)
+                .map(new LocalPaths(work.skep().directory())::resolve)
+                .orElse(Entries.NONE);
         CopyReport report = new CopyReport(
                 work.skep().around().out(),
                 work.skep().around().terminal().apply(false),

@@ -2,6 +2,8 @@ package io.skep.cli.command;
 
 import io.skep.cli.Skep;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.state.State;
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -39,17 +42,25 @@ public final class SshCommand implements Callable<Integer> {
             description = "A command to run there, behind --; without one a terminal is opened.")
     private final List<String> words = new ArrayList<>();
 
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
     @Override
     public Integer call() throws InterruptedException {
-        Optional<State> state = skep.state();
+        Optional<State> state = Checkout.state(skep, variables.given(skep.directory()));
         KnownHost known = KnownHost.named(host, state);
+        new LocalPaths(skep.directory())
+                .missingGeneratedKey(known.recorded().outputs())
+                .ifPresent(key -> {
+                    throw new UserError(GeneratedKeys.missing(key) + ".");
+                });
         SshConfig config = new SshConfig(skep);
         state.ifPresent(config::write);
         List<String> command = new ArrayList<>(List.of(
                 program(skep.around().environment()).toString(),
                 "-F",
                 config.file().toString(),
-                known.name()));
+                SshSyntax.alias(known.name())));
         if (!words.isEmpty()) {
             command.add("--");
             command.addAll(words);

@@ -2,6 +2,9 @@ package io.skep.cli.command;
 
 import io.skep.cli.Skep;
 import io.skep.cli.simulated.SimulatedEndpoint;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
+import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.Recorded;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,7 +37,7 @@ final class SshConfig {
     void write(State state) {
         TreeMap<String, String> names = new TreeMap<>();
         recorded(state).forEach((name, host) -> names.put(host.address().toString(), name));
-        SshConfigText text = new SshConfigText(hosts(state), names, knownHosts);
+        SshConfigText text = new SshConfigText(hosts(state), names, knownHosts, file);
         put(file, text.config());
         put(knownHosts, text.keys());
     }
@@ -62,16 +66,18 @@ final class SshConfig {
     private Optional<String> command(Recorded host, String docker) {
         return Endpoint.fromOutputs(host.outputs())
                 .filter(_ -> !SimulatedEndpoint.is(host.outputs()))
-                .map(endpoint -> "\nTo see it on " + nameOf(host) + ", type:\n  ssh -F " + skep.seenFromShell(file)
-                        + " " + nameOf(host) + (endpoint.user().equals("root") ? " " : " sudo ") + docker);
+                .map(endpoint -> "\nTo see it on " + SshSyntax.alias(nameOf(host)) + ", type:\n  ssh -F "
+                        + Command.quoted(List.of(skep.seenFromShell(file).toString(), SshSyntax.alias(nameOf(host))))
+                        + (endpoint.user().equals("root") ? " " : " sudo ") + docker);
     }
 
     /** How the hosts are reached that are no simulated ones, by name. */
-    static SortedMap<String, Endpoint> hosts(State state) {
+    private SortedMap<String, Endpoint> hosts(State state) {
+        LocalPaths paths = new LocalPaths(skep.directory());
         TreeMap<String, Endpoint> hosts = new TreeMap<>();
         recorded(state)
-                .forEach((name, host) ->
-                        Endpoint.fromOutputs(host.outputs()).ifPresent(endpoint -> hosts.put(name, endpoint)));
+                .forEach((name, host) -> Endpoint.fromOutputs(paths.resolve(host.outputs()))
+                        .ifPresent(endpoint -> hosts.put(name, endpoint)));
         return hosts;
     }
 
@@ -97,6 +103,7 @@ final class SshConfig {
                 Files.deleteIfExists(path);
             } else {
                 Files.createDirectories(path.toAbsolutePath().getParent());
+                GeneratedKeys.keepOutOfGit(path);
                 Files.writeString(path, content);
             }
         } catch (IOException failed) {

@@ -3,6 +3,8 @@ package io.skep.cli.command;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.plans.state.State;
+import io.skep.plans.state.keys.PulledState;
+import io.skep.plans.state.store.KeptStore;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pull",
         description = "Print the whole state as one JSON document, as state push reads it. Secrets are in it only as"
-                + " salted digests.")
+                + " salted digests, and generated keys only encrypted.")
 public final class StatePullCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -22,8 +24,11 @@ public final class StatePullCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Skep skep = Skep.of(spec);
-        State state = skep.state().orElseThrow(StateChange::nothingYet);
-        skep.around().data().print(new String(skep.store().texts().inClear().snapshot(state), StandardCharsets.UTF_8));
+        KeptStore store = skep.store();
+        State state = store.load().orElseThrow(StateChange::nothingYet);
+        store.remarks().forEach(remark -> skep.around().err().println("Warning: " + remark));
+        String snapshot = new String(store.texts().inClear().snapshot(state), StandardCharsets.UTF_8);
+        skep.around().data().print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
         skep.around().out().flush();
         return ExitCode.SUCCESS.number();
     }

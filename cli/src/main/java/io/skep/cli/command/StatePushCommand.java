@@ -5,8 +5,10 @@ import io.skep.cli.Skep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
+import io.skep.plans.state.keys.PulledState;
 import io.skep.plans.state.store.KeptStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -38,11 +40,16 @@ public final class StatePushCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Skep skep = Skep.of(spec);
         KeptStore store = skep.store();
-        State pushed = store.texts().inClear().snapshot(bytes(skep), file.equals("-") ? "standard input" : file);
+        String name = file.equals("-") ? "standard input" : file;
+        PulledState document = PulledState.parse(bytes(skep));
+        State pushed = store.texts().inClear().snapshot(document.snapshot().getBytes(StandardCharsets.UTF_8), name);
         try (Lock _ = lock.take(store, "state push")) {
             if (!forced) {
                 store.load().ifPresent(there -> mustFollow(there, pushed));
             }
+            document.keys()
+                    .ifPresent(exported ->
+                            store.keys().ifPresent(keys -> keys.receive(exported, "encrypted_keys in " + name)));
             State next = store.supersede(pushed);
             skep.around()
                     .out()

@@ -3,6 +3,7 @@ package io.skep.cli.command;
 import io.skep.cli.ExitCode;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.State;
+import io.skep.plans.state.keys.KeyDirectory;
 import io.skep.plans.state.store.KeptStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ public final class StateRekeyCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Keeping keeping = options.keeping().readingPlain();
         KeptStore store = keeping.store();
+        Path directory = keeping.workspace().folder();
         try (Lock _ = options.lock().take(store, "state rekey")) {
             State state = store.load().orElseThrow(StateChange::nothingYet);
             State next = store.replace(state, state);
@@ -36,6 +38,11 @@ public final class StateRekeyCommand implements Callable<Integer> {
                                     + next.serial() + "."
                             : "No key is configured: the state and its generations are now in clear. Its serial is "
                                     + next.serial() + ".");
+            if (!keeping.sealing().seals()
+                    && !new KeyDirectory(directory).read().isEmpty()) {
+                options.say("The backend holds no SSH keys or CA without encryption. Back up "
+                        + directory.resolve("keys") + " and " + directory.resolve("tls") + ".");
+            }
         }
         if (keeping.sealing().seals()) {
             reportOtherCopies(keeping);

@@ -60,7 +60,16 @@ record TlsEngine(String name, String client, String endpoint, Path files) {
                             .orElse(" There is " + String.join(", ", engines.keySet()) + "."));
         }
         String who = client(state, client);
-        return new TlsEngine(name, who, endpoint, files(skep, who));
+        Path files = files(skep, who);
+        if (new ClientFiles(files).outdated(state, Address.of(ClientType.KIND, who))) {
+            skep.around()
+                    .err()
+                    .println(
+                            "Warning: The certificates in " + skep.seenFromShell(files) + " are out of date: the CA was"
+                                    + " rotated or the certificate was renewed on another machine. Copy .skep/tls from that machine, or run"
+                                    + " `skep state rekey` there with a passphrase: an encrypted state carries its keys.");
+        }
+        return new TlsEngine(name, who, endpoint, files);
     }
 
     private static SortedMap<String, String> engines(State state) {

@@ -8,6 +8,7 @@ import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.host.OpenPort;
 import io.skep.cli.machine.store.Machine;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.text.value.Values;
@@ -42,6 +43,11 @@ public final class TopologyHost implements MachineLook {
         return machine.driverName().startsWith(DRIVER);
     }
 
+    /** Returns the name of such a host in its ssh_config. */
+    public static String sshAlias(Machine machine) {
+        return SshSyntax.alias(machine.name());
+    }
+
     /** What a command says that would change one. */
     public static MachineError refusal(Machine machine) {
         return MachineError.failed("\"" + machine.name() + "\" is " + machine.text(BLOCK, "Address")
@@ -51,25 +57,26 @@ public final class TopologyHost implements MachineLook {
 
     /** All that are recorded, in the order of their names; none where nothing is. */
     public List<Machine> machines() {
-        return skep.state().stream()
+        return Checkout.state(skep, List.of()).stream()
                 .flatMap(state -> SshConfig.recorded(state).entrySet().stream())
                 .map(each -> machine(each.getKey(), each.getValue()))
                 .toList();
     }
 
-    private static Machine machine(String name, Recorded host) {
+    private Machine machine(String name, Recorded host) {
         Map<String, @Nullable Object> way = new LinkedHashMap<>();
         way.put("Address", host.address().toString());
         way.put("MachineName", name);
-        Endpoint.fromOutputs(host.outputs()).ifPresent(endpoint -> {
-            way.put("IPAddress", endpoint.address());
-            way.put("SSHUser", endpoint.user());
-            way.put("SSHPort", endpoint.port());
-            way.put(
-                    "SSHKeyPath",
-                    endpoint.credentials().key().map(Path::toString).orElse(""));
-            way.put("Jump", endpoint.via().isPresent());
-        });
+        Endpoint.fromOutputs(new LocalPaths(skep.directory()).resolve(host.outputs()))
+                .ifPresent(endpoint -> {
+                    way.put("IPAddress", endpoint.address());
+                    way.put("SSHUser", endpoint.user());
+                    way.put("SSHPort", endpoint.port());
+                    way.put(
+                            "SSHKeyPath",
+                            endpoint.credentials().key().map(Path::toString).orElse(""));
+                    way.put("Jump", endpoint.via().isPresent());
+                });
         String driver = Values.textOf(host.spec(), "driver").orElse("");
         return Machine.of(name, DRIVER + driver, way, new LinkedHashMap<>());
     }
@@ -93,7 +100,7 @@ public final class TopologyHost implements MachineLook {
     @Override
     public Optional<Path> sshConfig(Machine machine) {
         SshConfig config = new SshConfig(skep);
-        skep.state().ifPresent(config::write);
+        Checkout.state(skep, List.of()).ifPresent(config::write);
         return Optional.of(config.file());
     }
 

@@ -12,6 +12,7 @@ import io.skep.plans.apply.Event;
 import io.skep.plans.apply.Listener;
 import io.skep.plans.apply.Resolving;
 import io.skep.plans.apply.Setting;
+import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.plan.PlanFile;
 import io.skep.plans.plan.PlanOptions;
@@ -41,6 +42,7 @@ final class Work implements AutoCloseable {
     private final Rooms rooms;
     private final Connections connections;
     private final WatchedRules rules;
+    private final Checkout checkout;
     private boolean policyBroken;
     private SortedMap<String, Value> knownOutputs = new TreeMap<>();
     private Optional<Keeping> keeping = Optional.empty();
@@ -53,6 +55,7 @@ final class Work implements AutoCloseable {
         this.rooms = skep.around().rooms().get();
         this.connections =
                 rooms.connecting().apply(skep.ownFolder(), skep.around().pace());
+        this.checkout = new Checkout(skep);
         this.rules = new WatchedRules(rooms.rules());
     }
 
@@ -118,6 +121,7 @@ final class Work implements AutoCloseable {
     private Project project() {
         Project project = Project.read(skep, rooms, options.variables());
         report.diagnostics(project.problems(), project.sources());
+        project.topology().ifPresent(checkout::use);
         return project;
     }
 
@@ -164,6 +168,7 @@ final class Work implements AutoCloseable {
                 skep.directory().resolve(typed), types(), keeping().sealing());
         keeping = Optional.of(Keeping.of(skep, plan, options.variables().given(skep.directory()))
                 .sharing(keeping().sealing()));
+        checkout.use(plan);
         return plan;
     }
 
@@ -198,8 +203,13 @@ final class Work implements AutoCloseable {
     }
 
     StateStore store() {
-        StateStore store = keeping().store();
+        StateStore store = checkout.localizing(keeping().store());
         return options.lock().takesLock() ? store : new Unlocked(store);
+    }
+
+    /** Refuses a plan that needs an SSH key which is not on this machine. */
+    void requireKeys(Plan plan) {
+        checkout.requireKeys(plan, store());
     }
 
     /** The outputs after the last apply, as the last plan found them under its lock. */
@@ -228,6 +238,7 @@ final class Work implements AutoCloseable {
             new UnrecordedResources(setting, topology, skep.typed())
                     .check(planning.plan().orElseThrow(), report);
         }
+        planning.plan().ifPresent(this::requireKeys);
         return planning.plan().filter(plan -> keepsPolicies(plan, project));
     }
 
@@ -252,5 +263,6 @@ final class Work implements AutoCloseable {
     @Override
     public void close() {
         connections.close();
+        GeneratedKeys.keepOutOfGit(ownFolder());
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.command.TopologyHost;
 import io.skep.cli.machine.host.HostKey;
 import io.skep.cli.machine.host.MachineAccess;
 import io.skep.cli.machine.host.MachineLook;
@@ -25,7 +26,8 @@ record SshWords(List<String> way, Optional<Path> known, String user, String host
     static SshWords of(Call call, Machine machine) {
         MachineLook driver = call.drivers().of(machine);
         return driver.sshConfig(machine)
-                .map(file -> new SshWords(List.of("-F", file.toString()), Optional.empty(), "", machine.name()))
+                .map(file -> new SshWords(
+                        List.of("-F", file.toString()), Optional.empty(), "", TopologyHost.sshAlias(machine)))
                 .orElseGet(() -> of(driver.access(machine), new HostKey(call, machine)));
     }
 

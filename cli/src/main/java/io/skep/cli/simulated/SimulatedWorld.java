@@ -306,6 +306,10 @@ public final class SimulatedWorld implements Hosts, AutoCloseable {
         String name = SimulatedEndpoint.name(host, outputs);
         fate(number).before(name, "look");
         reached(number, name);
+        SimulatedEndpoint.authenticate(
+                name,
+                outputs,
+                machines.numbered(number).map(Machine::authorizedKey).orElse(""));
         return new SimulatedConnection(this, number, name);
     }
 

@@ -62,6 +62,7 @@ record IdleStep(Step step) implements Step {
         outputs.put("private_address", Values.text("10.0.13.100"));
         outputs.put("host_key", Values.text(SimulatedDriver.HOST_KEY + 3333));
         outputs.put("id", Values.text("simulated-3333"));
+        outputs.put("key", Values.text(".skep/keys/simulated_ed25519"));
         outputs.put("name", Values.text("worker-3329"));
         outputs.put("port", Values.number(22));
         outputs.put("user", Values.text("root"));

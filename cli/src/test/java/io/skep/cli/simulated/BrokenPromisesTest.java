@@ -82,7 +82,7 @@ class BrokenPromisesTest {
     @Test
     void a_machine_of_ours_without_a_record() throws Exception {
         HostTag lost = new HostTag(Trial.OURS, Address.of("host", "lost"), "lost");
-        trial.world().machines().make(lost, "debian-12", "", Duration.ZERO);
+        trial.world().machines().make(lost, "debian-12", "", Duration.ZERO, "");
 
         assertThat(broken(well)).contains("NothingLeaks");
     }

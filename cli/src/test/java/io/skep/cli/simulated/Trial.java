@@ -97,7 +97,7 @@ public final class Trial implements AutoCloseable {
         this.disruptions = new DisruptionWatch(world);
         HostTag foreign = new HostTag(new Ownership(Shape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN), FOREIGN);
         try {
-            world.machines().make(foreign, "debian-12", "", Duration.ZERO);
+            world.machines().make(foreign, "debian-12", "", Duration.ZERO, "");
         } catch (RemoteException | InterruptedException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -30,6 +30,7 @@ final class Commons {
     // Shared by all who come or go; alone for the one who removes what is shared.
     private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
     private final Set<String> leaving = new HashSet<>();
+    private boolean generated;
 
     Commons(Docker docker, Ownership owner, LoginKey key) {
         this.docker = docker;
@@ -59,7 +60,13 @@ final class Commons {
 
     /** The public line of the login key, made now where there is none. */
     synchronized String publicKey() {
+        generated |= !key.exists();
         return key.ensure();
+    }
+
+    /** Whether existing hosts cannot know the SSH key, because it is missing or this process generated it. */
+    synchronized boolean keyIsNew() {
+        return generated || !key.exists();
     }
 
     // Docker lets two networks of one name be made by two who ask at once.

@@ -193,7 +193,7 @@ public final class LabDriver implements Driver, Powered {
     /** Brings a host that was made earlier back to where it can be used. */
     private String revive(LabHost host, Site site, HostTag tag, LabSettings settings)
             throws RemoteException, InterruptedException {
-        if (!loginKey(site).exists()) {
+        if (commons(site).keyIsNew()) {
             NewHost.authorize(docker, host.id(), commons(site).publicKey());
         }
         if (host.status().equals("paused")) {

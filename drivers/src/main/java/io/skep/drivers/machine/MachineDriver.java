@@ -10,6 +10,7 @@ import io.skep.drivers.Powered;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -38,7 +39,7 @@ public final class MachineDriver implements Driver, Powered {
                 new PluginPrograms(System.getenv().getOrDefault("PATH", "")),
                 HostKeys.REAL,
                 System.getenv(),
-                Path.of(System.getProperty("user.home"), ".local", "share", "skep", "machine"));
+                LocalPaths.home().resolve(".local/share/skep/machine"));
     }
 
     MachineDriver(Plugins plugins, HostKeys keys, Map<String, String> environment, Path store) {

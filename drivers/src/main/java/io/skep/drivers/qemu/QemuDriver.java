@@ -13,6 +13,7 @@ import io.skep.drivers.SshGreeting;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.machine.Plugin.Power;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -37,7 +38,7 @@ public final class QemuDriver implements Driver, Powered {
                 new QemuProcess(),
                 SshGreeting.REAL,
                 CloudImage.cache(),
-                Path.of(System.getProperty("user.home"), ".local", "share", "skep", "qemu"));
+                LocalPaths.home().resolve(".local/share/skep/qemu"));
     }
 
     QemuDriver(Qemu qemu, SshGreeting greeting, Path cache, Path home) {

@@ -13,8 +13,9 @@ import java.time.Instant;
  * @param image what system is on it, {@code debian-12}
  * @param faults what goes wrong on it, {@code fail=0.1,seed=7}; empty for nothing
  * @param bootedAt from when on it answers; {@link #NEVER} while it is off
+ * @param authorizedKey the public SSH key that may log in; empty for machines of earlier releases, which need none
  */
-public record Machine(int number, HostTag tag, String image, String faults, Instant bootedAt) {
+public record Machine(int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey) {
 
     /** Later than any simulated world lasts. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
@@ -39,13 +40,20 @@ public record Machine(int number, HostTag tag, String image, String faults, Inst
                 tag.name(),
                 image,
                 faults,
-                bootedAt.toString());
+                bootedAt.toString(),
+                authorizedKey);
     }
 
     /** Reads what {@link #text} wrote. */
     static Machine of(String text) {
         String[] words = text.split("\t", -1);
         HostTag tag = new HostTag(new Ownership(words[1], words[2]), Address.parse(words[3]), words[4]);
-        return new Machine(Integer.parseInt(words[0]), tag, words[5], words[6], Instant.parse(words[7]));
+        return new Machine(
+                Integer.parseInt(words[0]),
+                tag,
+                words[5],
+                words[6],
+                Instant.parse(words[7]),
+                words.length > 8 ? words[8] : "");
     }
 }

@@ -95,6 +95,11 @@ public final class Machines {
         return List.copyOf(byName.values());
     }
 
+    synchronized boolean needsNoKey(HostTag tag) {
+        Machine machine = byName.get(nameFor(tag));
+        return machine != null && machine.authorizedKey().isEmpty();
+    }
+
     /** The machine at an address. */
     public synchronized Optional<Machine> numbered(int number) {
         return Optional.ofNullable(byNumber.get(number));
@@ -109,20 +114,20 @@ public final class Machines {
     }
 
     /** Makes a machine, whoever it is for, or gives the one of that name another fate and starts it where it is off. */
-    public Machine make(HostTag tag, String image, String faults, Duration boot)
+    public Machine make(HostTag tag, String image, String faults, Duration boot, String key)
             throws RemoteException, InterruptedException {
         fate.before(tag.name(), "create");
-        Machine machine = made(tag, image, faults, boot);
+        Machine machine = made(tag, image, faults, boot, key);
         fate.after(tag.name(), "create");
         return machine;
     }
 
-    private synchronized Machine made(HostTag tag, String image, String faults, Duration boot) {
+    private synchronized Machine made(HostTag tag, String image, String faults, Duration boot, String key) {
         Machine old = byName.get(nameFor(tag));
         Instant booted = old == null || old.off() ? now.get().plus(boot) : old.bootedAt();
         Machine machine = old == null
-                ? new Machine(++last, tag, image, faults, booted)
-                : new Machine(old.number(), old.tag(), old.image(), faults, booted);
+                ? new Machine(++last, tag, image, faults, booted, key)
+                : new Machine(old.number(), old.tag(), old.image(), faults, booted, key);
         if (!machine.equals(old)) {
             keep(machine);
         }
@@ -146,7 +151,7 @@ public final class Machines {
         Machine old = byName.get(nameFor(tag));
         if (old != null && old.off() == (wanted == Power.ON)) {
             Instant booted = wanted == Power.ON ? now.get() : Machine.NEVER;
-            keep(new Machine(old.number(), old.tag(), old.image(), old.faults(), booted));
+            keep(new Machine(old.number(), old.tag(), old.image(), old.faults(), booted, old.authorizedKey()));
         }
     }
 

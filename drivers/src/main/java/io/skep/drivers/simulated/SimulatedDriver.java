@@ -4,6 +4,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
 import io.skep.drivers.Powered;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
@@ -17,6 +18,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.ValueText;
 import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +85,7 @@ public final class SimulatedDriver implements Driver, Powered {
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Machine> machine = Machines.at(site.ownFolder()).named(tag);
         machine.ifPresent(each -> checkOurs(each, tag));
-        return machine.map(SimulatedDriver::found);
+        return machine.map(each -> found(site, each));
     }
 
     @Override
@@ -92,23 +94,28 @@ public final class SimulatedDriver implements Driver, Powered {
                 .flatMap(world -> world.all().stream())
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))
-                .map(machine -> new Tagged(machine.tag(), found(machine)))
+                .map(machine -> new Tagged(machine.tag(), found(site, machine)))
                 .toList();
     }
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        find(site, tag);
+        Optional<Found> existing = find(site, tag);
+        // A machine of an earlier release stays without a key: its team has never had to share one.
+        boolean keyless = existing.isPresent() && Machines.at(site.ownFolder()).needsNoKey(tag);
         String faults = faults(Values.entriesOf(site.settings(), "faults"));
-        return found(Machines.at(site.ownFolder())
-                .make(
-                        tag,
-                        Values.textOf(site.settings(), "image").orElse(IMAGE),
-                        faults,
-                        Values.textOf(site.settings(), "boot")
-                                .flatMap(DurationText::nanoseconds)
-                                .map(Duration::ofNanos)
-                                .orElse(Duration.ZERO)));
+        return found(
+                site,
+                Machines.at(site.ownFolder())
+                        .make(
+                                tag,
+                                Values.textOf(site.settings(), "image").orElse(IMAGE),
+                                faults,
+                                Values.textOf(site.settings(), "boot")
+                                        .flatMap(DurationText::nanoseconds)
+                                        .map(Duration::ofNanos)
+                                        .orElse(Duration.ZERO),
+                                keyless ? "" : key(site).ensure()));
     }
 
     /** What the setting {@code faults} says, as a machine keeps it. */
@@ -143,14 +150,20 @@ public final class SimulatedDriver implements Driver, Powered {
         }
     }
 
-    private static Found found(Machine machine) {
-        Endpoint endpoint = new Endpoint(
-                machine.address(), 22, "root", Optional.empty(), new HostTrust.PublicKey(HOST_KEY + machine.number()));
+    private static LoginKey key(Site site) {
+        return new LoginKey(site, "simulated");
+    }
+
+    private static Found found(Site site, Machine machine) {
+        Optional<Path> key = Optional.of(key(site).file().toAbsolutePath())
+                .filter(_ -> !machine.authorizedKey().isEmpty());
+        Endpoint endpoint =
+                new Endpoint(machine.address(), 22, "root", key, new HostTrust.PublicKey(HOST_KEY + machine.number()));
         Entries settings =
                 machine.image().equals(IMAGE) ? Entries.NONE : Entries.NONE.with("image", Values.text(machine.image()));
         return new Found(
                 "simulated-" + machine.number(),
-                !machine.off(),
+                !machine.off() && (key.isEmpty() || key(site).exists()),
                 Optional.of(endpoint).filter(_ -> !machine.off()),
                 Optional.empty(),
                 settings);

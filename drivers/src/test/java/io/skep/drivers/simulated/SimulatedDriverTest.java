@@ -77,7 +77,7 @@ class SimulatedDriverTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws RemoteException, InterruptedException {
         Ownership someone = new Ownership(tag.owner().topology(), "someone-else");
         HostTag other = new HostTag(someone, Address.of("host", "other"), tag.name());
-        new Machines(pieces, keeper, () -> NOON, Fate.KIND, _ -> {}).make(other, "debian-12", "", Duration.ZERO);
+        new Machines(pieces, keeper, () -> NOON, Fate.KIND, _ -> {}).make(other, "debian-12", "", Duration.ZERO, "");
         return foreignNow(tag);
     }
 

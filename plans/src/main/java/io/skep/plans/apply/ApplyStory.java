@@ -2,6 +2,7 @@ package io.skep.plans.apply;
 
 import io.skep.plans.apply.Looker.Looked;
 import io.skep.plans.failure.StalePlan;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.plan.PlanFile;
 import io.skep.plans.resource.Address;
@@ -47,7 +48,7 @@ public final class ApplyStory {
     public Outcome tell(Plan plan) throws InterruptedException {
         SecretDigest digests = new SecretDigest(plan.lineage());
         StoredForm form = new StoredForm(digests, setting.types());
-        StaleCheck stale = new StaleCheck(plan, digests, setting.types());
+        StaleCheck stale = new StaleCheck(plan, digests, setting.types(), new LocalPaths(setting.folder()));
         try (Lock _ = setting.store().lock("apply", setting.patience())) {
             State stored = stateFor(plan);
             stale.against(stored);

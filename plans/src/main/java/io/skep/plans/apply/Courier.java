@@ -1,5 +1,6 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Route;
 import io.skep.plans.resource.Address;
@@ -16,7 +17,9 @@ public record Courier(Setting setting, Window window) {
     public void bring(Address host, byte[] content, String path) throws RemoteException, InterruptedException {
         Resolution resolution = new Resolution(setting.resolving(), window::outputs);
         setting.hosts()
-                .connect(host, resolution.clear(new Route(window::outputs).to(host)))
+                .connect(
+                        host,
+                        new LocalPaths(setting.folder()).resolve(resolution.clear(new Route(window::outputs).to(host))))
                 .upload(content, path, "0600");
     }
 }

@@ -3,7 +3,6 @@ package io.skep.plans.apply;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.remote.Route;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Value.Entries;
@@ -34,12 +33,16 @@ record DefaultPreflightContext(Sight sight, Redaction redaction) implements Pref
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().connect(host, resolve(new Route(sight::outputs).to(host)));
+        return sight.setting().hosts().connect(host, sight.route(host, redacting()));
     }
 
     @Override
     public Entries resolve(Entries entries) {
-        return new Resolution(sight.setting().resolving(), sight::outputs, redaction::learn).clear(entries);
+        return redacting().clear(entries);
+    }
+
+    private Resolution redacting() {
+        return new Resolution(sight.setting().resolving(), sight::outputs, redaction::learn);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -30,6 +31,7 @@ public record Reach(Setting setting, Window window) {
     public Connection connect(Address host) throws RemoteException, InterruptedException {
         window.look(host);
         Resolution resolution = new Resolution(setting.resolving(), window::outputs);
-        return setting.hosts().connect(host, resolution.clear(window.outputs(host)));
+        return setting.hosts()
+                .connect(host, new LocalPaths(setting.folder()).resolve(resolution.clear(window.outputs(host))));
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Route;
@@ -78,7 +80,18 @@ record Sight(
         if (seen(host).stopped()) {
             throw new RemoteException(host.label() + " is stopped, or has lost its address", true);
         }
-        return setting.hosts().look(host, resolution().clear(new Route(facts::of).to(host)));
+        return setting.hosts().look(host, route(host, resolution()));
+    }
+
+    /** Returns a host's outputs as a connection needs them: with its jump hosts, its secrets and absolute paths. */
+    Entries route(Address host, Resolution resolution) throws RemoteException {
+        LocalPaths paths = new LocalPaths(folder());
+        Entries outputs = resolution.clear(new Route(facts::of).to(host));
+        Optional<Path> missing = paths.missingGeneratedKey(outputs);
+        if (missing.isPresent()) {
+            throw new RemoteException(host.label() + ": " + GeneratedKeys.missing(missing.get()), false);
+        }
+        return paths.resolve(outputs);
     }
 
     Resolution resolution() {

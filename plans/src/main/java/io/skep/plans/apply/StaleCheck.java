@@ -1,6 +1,7 @@
 package io.skep.plans.apply;
 
 import io.skep.plans.failure.StalePlan;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.plan.Plan;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
@@ -31,9 +32,11 @@ final class StaleCheck {
     private final Plan plan;
     private final SecretDigest digests;
     private final Types types;
+    private final LocalPaths paths;
 
-    StaleCheck(Plan plan, SecretDigest digests, Types types) {
+    StaleCheck(Plan plan, SecretDigest digests, Types types, LocalPaths paths) {
         this.plan = plan;
+        this.paths = paths;
         this.types = types;
         this.digests = digests;
     }
@@ -65,7 +68,7 @@ final class StaleCheck {
             }
             Recorded believed = plan.terms().believed() ? state.resources().get(address) : null;
             boolean same = believed == null
-                    ? print.equals(SeenFingerprint.of(covered(address, state, seen), digests))
+                    ? matches(address, print, covered(address, state, seen))
                     : asRecorded(believed, covered(address, state, seen));
             if (!same) {
                 changed.add(address.toString());
@@ -77,6 +80,15 @@ final class StaleCheck {
                     + String.join(", ", changed.subList(0, Math.min(NAMED, changed.size()))) + more
                     + ". Nothing was done. Run plan again.");
         }
+    }
+
+    /** Plans saved by earlier releases have fingerprints of absolute paths. */
+    private boolean matches(Address address, String fingerprint, Seen seen) {
+        return fingerprint.equals(SeenFingerprint.of(seen, digests))
+                || (address.kind().equals("host")
+                        && seen instanceof Seen.Present(Entries values, Entries outputs)
+                        && fingerprint.equals(
+                                SeenFingerprint.of(new Seen.Present(values, paths.resolve(outputs)), digests)));
     }
 
     /** Whether a plan that believed the record was right to. */

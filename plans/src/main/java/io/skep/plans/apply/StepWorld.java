@@ -3,7 +3,6 @@ package io.skep.plans.apply;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.remote.Route;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.text.value.Value.Entries;
@@ -28,7 +27,7 @@ record StepWorld(Sight sight, Redaction redaction, String planId, Step step, Sup
 
     @Override
     public Connection connect(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().connect(host, resolution().clear(new Route(sight::outputs).to(host)), this::say);
+        return sight.setting().hosts().connect(host, sight.route(host, resolution()), this::say);
     }
 
     @Override
@@ -111,7 +110,7 @@ record StepWorld(Sight sight, Redaction redaction, String planId, Step step, Sup
 
     @Override
     public Looking look(Address host) throws RemoteException, InterruptedException {
-        return sight.setting().hosts().look(host, resolution().clear(new Route(sight::outputs).to(host)));
+        return sight.setting().hosts().look(host, sight.route(host, resolution()));
     }
 
     private Resolution resolution() {

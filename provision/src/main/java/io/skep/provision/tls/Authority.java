@@ -1,10 +1,14 @@
 package io.skep.provision.tls;
 
 import io.skep.plans.apply.Window;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.state.Recorded;
+import io.skep.plans.state.State;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -75,6 +79,21 @@ public record Authority(Root root, List<Root> former, Instant since, String rota
                     Values.textOf(outputs, AFTER).orElse("")));
         } catch (CertificateException | DateTimeParseException broken) {
             throw new IllegalStateException("the record of " + ADDRESS + " is damaged: " + broken.getMessage(), broken);
+        }
+    }
+
+    /** Whether the CA in a data directory is the one that a state records, or its successor. */
+    public static boolean isCurrent(Path dataDirectory, State state) {
+        Optional<Authority> recorded =
+                state.recorded(ADDRESS).map(Recorded::outputs).flatMap(Authority::recorded);
+        try {
+            return new AuthorityFile(dataDirectory)
+                    .read()
+                    .filter(local -> recorded.map(local::follows).orElse(true))
+                    .isPresent();
+        } catch (UserError damaged) {
+            // Refreshing the CA reports the damage. It must not prevent reading the state.
+            return false;
         }
     }
 

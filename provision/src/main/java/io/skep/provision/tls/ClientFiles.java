@@ -1,5 +1,8 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.resource.Address;
+import io.skep.plans.state.State;
+import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,6 +30,19 @@ public record ClientFiles(Path folder) {
     /** The authorities it trusts, as text; empty where there are none. */
     String trusted() {
         return PrivateFiles.read(folder.resolve(CA)).orElse("");
+    }
+
+    /** Whether these files differ from what a state records: the CA was rotated, or the certificate renewed, on another machine. */
+    public boolean outdated(State state, Address client) {
+        return differs(state, client, ClientType.CERTIFICATE, certificate())
+                || differs(state, Authority.ADDRESS, Authority.BUNDLE, trusted());
+    }
+
+    private static boolean differs(State state, Address address, String output, String local) {
+        return state.recorded(address)
+                .flatMap(recorded -> Values.textOf(recorded.outputs(), output))
+                .filter(pem -> !pem.strip().equals(local.strip()))
+                .isPresent();
     }
 
     /** Whether it has all of them. */

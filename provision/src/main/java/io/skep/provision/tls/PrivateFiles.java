@@ -1,5 +1,6 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.local.GeneratedKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ public final class PrivateFiles {
                 return;
             }
             folder(Objects.requireNonNull(file.getParent(), "a file in a folder"));
+            GeneratedKeys.keepOutOfGit(file);
             Path half = file.resolveSibling(file.getFileName() + ".new");
             Files.deleteIfExists(half);
             created(half);

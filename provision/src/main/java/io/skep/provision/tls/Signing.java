@@ -8,7 +8,7 @@ final class Signing {
 
     /** What to do where the keys are on another machine, for people. */
     static final String ELSEWHERE =
-            "Copy the folder .skep/tls from the machine that made it, run skep there, or write another value of rotate { ca } in"
+            "Copy the folder .skep/tls from the machine that made it, encrypt the state there (skep state rekey), or write another value of rotate { ca } in"
                     + " the block tls, which makes a new authority";
 
     private Signing() {}

@@ -9,6 +9,7 @@ import io.skep.cli.machine.MachineError;
 import io.skep.cli.machine.StoreCertificates;
 import io.skep.cli.machine.store.Machine;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Output;
@@ -89,7 +90,7 @@ public record Provisioning(Call call, Machine machine) {
     }
 
     private <T> T connected(Doing<T> doing) throws InterruptedException {
-        Entries outputs = host();
+        Entries outputs = new LocalPaths(folder()).resolve(host());
         try (Connections connections = call.around()
                 .rooms()
                 .get()

@@ -11,6 +11,9 @@ import io.skep.plans.state.StateStore;
 import io.skep.plans.state.form.JournalLines;
 import io.skep.plans.state.form.NewerFormat;
 import io.skep.plans.state.form.StateTexts;
+import io.skep.plans.state.keys.KeyDirectory;
+import io.skep.plans.state.keys.KeyUsage;
+import io.skep.plans.state.seal.Sealing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +36,7 @@ public class KeptStore implements StateStore {
     private Optional<HeldLock> held = Optional.empty();
     private List<String> remarks = List.of();
     private Runnable changeListener = () -> {};
+    private Optional<SharedKeys> keys = Optional.empty();
 
     /**
      * A store.
@@ -52,8 +56,21 @@ public class KeptStore implements StateStore {
     public final Optional<State> load() {
         Reading reading = new Reading(shelf, texts, this::earlier);
         Optional<State> state = reading.state();
-        remarks = reading.remarks();
+        List<String> all = new ArrayList<>(reading.remarks());
+        state.ifPresent(found -> keys.ifPresent(shared -> all.addAll(shared.loaded(found, held.map(lock -> lock)))));
+        remarks = List.copyOf(all);
         return state;
+    }
+
+    /** Makes the generated keys in a directory travel with this state, if it is encrypted. */
+    public final KeptStore sharingKeys(KeyDirectory directory, Sealing encryption, KeyUsage usage) {
+        keys = Optional.of(new SharedKeys(shelf, encryption, directory, usage));
+        return this;
+    }
+
+    /** The keys that travel with this state. */
+    public final Optional<SharedKeys> keys() {
+        return keys;
     }
 
     @Override
@@ -70,6 +87,7 @@ public class KeptStore implements StateStore {
             throw newer;
         } catch (UserError damaged) {
             Salvaged salvaged = new Salvage(shelf, texts).salvaged();
+            salvaged.state().ifPresent(state -> keys.ifPresent(shared -> shared.salvaged(state)));
             Salvaged earlier = salvaged.state().isPresent() ? salvaged : earlierSalvaged();
             return earlier.state().isPresent() ? earlier : salvaged;
         }
@@ -100,6 +118,7 @@ public class KeptStore implements StateStore {
     public Journal open(State state, String topology, String plan) {
         mustStillBe(state);
         fence().mustHold();
+        keys.ifPresent(shared -> shared.rewrite(state, fence()));
         fold(state);
         long serial = state.serial() + 1;
         Shelf.Appender appender = newJournal(serial).orElseThrow(KeptStore::changedMeanwhile);
@@ -107,7 +126,7 @@ public class KeptStore implements StateStore {
                 serial, texts.journal(state.lineage()).writer(serial), appender, fence(), this::snapshot);
         journal.append(List.of(opened(state.lineage(), topology, plan)));
         changeListener.run();
-        return journal;
+        return keys.map(shared -> shared.uploading(journal, state, fence())).orElse(journal);
     }
 
     @Override
@@ -135,6 +154,7 @@ public class KeptStore implements StateStore {
         held = Optional.of(taken);
         return () -> {
             held = Optional.empty();
+            keys.ifPresent(SharedKeys::released);
             taken.close();
         };
     }
@@ -191,6 +211,7 @@ public class KeptStore implements StateStore {
         fence().mustHold();
         long serial = Math.max(generations().newest().orElse(-1L) + 1, state.serial() + 1);
         State next = new State(state.lineage(), serial, state.topology(), state.resources(), state.outputs());
+        keys.ifPresent(shared -> shared.rewrite(next, fence()));
         snapshot(next);
         changeListener.run();
         try (Shelf.Appender note = shelf.begin(Names.JOURNAL.of(serial)).orElseThrow(KeptStore::changedMeanwhile)) {

@@ -12,6 +12,8 @@ public enum Names {
     SNAPSHOT("state-", ".json"),
     /** What the operation with a serial did. */
     JOURNAL("journal-", ".jsonl"),
+    /** The generated keys, encrypted. */
+    KEYS("keys-", ".json"),
     /** Who holds the lock by a token. */
     LOCK("lock-", ".json"),
     /** When that holder was last heard of. */

@@ -1,0 +1,88 @@
+package io.skep.plans.local;
+
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Converts between paths on this machine and the portable form that states and plans store: relative to the topology's directory, or starting
+ * with {@code ~/}.
+ *
+ * @param directory the topology's directory
+ */
+public record LocalPaths(Path directory) {
+    /** The host outputs and driver settings that name a file on the machine that runs skep. */
+    public static final List<String> NAMES = List.of("key", "certificate", "agent", "known_hosts", "ssh_config");
+
+    /** The output and setting that lists more key files. */
+    public static final String EXTRA_KEYS = "extra_keys";
+
+    public LocalPaths {
+        directory = directory.toAbsolutePath().normalize();
+    }
+
+    /** The user's home directory. {@code HOME} takes precedence over the account database, as it does in a shell. */
+    public static Path home() {
+        return HomeDirectory.of(System.getenv());
+    }
+
+    /** Returns the absolute path of a portable one. */
+    public Path resolve(String path) {
+        Path resolved = path.equals("~") || path.startsWith("~/")
+                ? home().resolve("." + path.substring(1))
+                : directory.resolve(path);
+        return resolved.toAbsolutePath().normalize();
+    }
+
+    /** Returns the portable form of an absolute path. A path outside both directories, or a relative one, is returned unchanged. */
+    public String portable(String path) {
+        Path file = Path.of(path).normalize();
+        Path home = home().normalize();
+        boolean inHome = home.getNameCount() > 0 && file.startsWith(home);
+        // If one directory contains the other, the inner one is the anchor. Only .skep belongs to a topology that is in
+        // HOME itself.
+        boolean homeIsInner = inHome && home.startsWith(directory);
+        if (file.startsWith(directory.resolve(".skep")) || (file.startsWith(directory) && !homeIsInner)) {
+            String relative = directory.relativize(file).toString();
+            return relative.isEmpty() || relative.startsWith("~") ? "./" + relative : relative;
+        }
+        return inHome ? "~/" + home.relativize(file) : path;
+    }
+
+    /** Returns a host's outputs with absolute paths, ready for a connection. */
+    public Entries resolve(Entries outputs) {
+        return map(outputs, path -> resolve(path).toString());
+    }
+
+    /** Applies a function to every path in a host's outputs, including those of its jump hosts. */
+    public static Entries map(Entries outputs, UnaryOperator<String> function) {
+        Entries mapped = outputs;
+        for (String name : NAMES) {
+            if (outputs.get(name) instanceof Text(String path)) {
+                mapped = mapped.with(name, Values.text(function.apply(path)));
+            }
+        }
+        if (outputs.get(EXTRA_KEYS) instanceof Items(var items)) {
+            mapped = mapped.with(
+                    EXTRA_KEYS,
+                    new Items(items.stream()
+                            .map(item -> item instanceof Text(String path) ? Values.text(function.apply(path)) : item)
+                            .toList()));
+        }
+        return outputs.get("via") instanceof Entries via ? mapped.with("via", map(via, function)) : mapped;
+    }
+
+    /** Returns the SSH key that skep generated for a host, if that key is not on this machine. */
+    public Optional<Path> missingGeneratedKey(Entries outputs) {
+        return Values.textOf(outputs, "key")
+                .map(this::resolve)
+                .filter(GeneratedKeys::isSshKey)
+                .filter(Files::notExists);
+    }
+}
