@@ -121,6 +121,15 @@ class UsersSpellingsTest {
     }
 
     @Test
+    void the_size_of_a_file_and_the_number_of_its_errors_are_limited() throws IOException {
+        write("main.hcl", "locals { a = [" + "1,".repeat(1_000_000) + "] }");
+        assertThat(diagnostics(Map.of())).containsOnlyOnce("Error").contains("File too large");
+
+        write("main.hcl", "@ x\n".repeat(100_000));
+        assertThat(diagnostics(Map.of()).lines().filter(line -> line.startsWith("Error"))).hasSize(1000);
+    }
+
+    @Test
     void an_error_in_a_long_line_is_short() throws IOException {
         write("main.hcl", "locals { a = " + "x".repeat(200_000) + " }");
 

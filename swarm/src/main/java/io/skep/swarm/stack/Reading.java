@@ -1,5 +1,7 @@
 package io.skep.swarm.stack;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 final class Reading {
 
     private static final int MAX_LISTED_LINES = 20;
+    private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r[^\r\n]");
 
     private final Set<String> warned = new TreeSet<>();
     private final Beside beside;
@@ -85,6 +88,16 @@ final class Reading {
             Range asked) {
         try {
             String text = decoded(path, asked);
+            Matcher carriageReturn = LONE_CARRIAGE_RETURN.matcher(text);
+            if (carriageReturn.find()) {
+                int line = 1 + (int) text.chars().limit(carriageReturn.start()).filter(each -> each == '\n').count();
+                warn(
+                        "Unsupported line ending",
+                        path,
+                        Set.of(line),
+                        "a carriage return without a line feed does not end the line. Save the file with LF or CRLF.",
+                        asked);
+            }
             EnvFile.Parsed parsed = format == EnvFormat.RAW
                     ? EnvFile.raw(text, around::text)
                     : EnvFile.read(text, around::text, earlier);

@@ -62,6 +62,7 @@ class DockerCompatibilityTest {
                 .contains("Variable not set", "app.env, line 2")
                 .doesNotContain("lily9");
         assertThat(diagnostics(envFile("A=\"1\"\nB=2\nC=3 #4"))).contains("docker stack deploy", "lines 1, 3");
+        assertThat(diagnostics(envFile("# comment\rA=1\r"))).contains("Unsupported line ending", "line 1");
         assertThat(diagnostics(envFile("# comment\nA=two words"))).isEmpty();
     }
 

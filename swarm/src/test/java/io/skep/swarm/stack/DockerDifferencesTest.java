@@ -138,6 +138,7 @@ class DockerDifferencesTest {
     void counts_are_limited() {
         assertThat(diagnostics(Stacked.of("x-a: [" + "a,".repeat(250_000) + "]")))
                 .contains("at most 250,000 values");
+        assertThat(diagnostics(Stacked.of("x-a:\t" + "[".repeat(3_000_000)))).contains("100 levels");
         String chain = IntStream.range(0, 102)
                 .mapToObj(index -> "  s%d: {extends: s%d}\n".formatted(index, index + 1))
                 .collect(Collectors.joining());

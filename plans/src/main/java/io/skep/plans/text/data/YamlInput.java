@@ -1,5 +1,6 @@
 package io.skep.plans.text.data;
 
+import org.snakeyaml.engine.v2.tokens.Token;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -16,6 +17,7 @@ public final class YamlInput {
     /** The parser copies a token once per buffer that it spans, so a small buffer makes long values quadratic. */
     private static final int MAX_BUFFER = 1 << 20;
 
+    private static final int MAX_TOKENS = 6 * DataLimits.VALUES;
     private static final Pattern FLOW_DOCUMENT = Pattern.compile("\\s*+[{\\[]");
 
     private YamlInput() {}
@@ -34,15 +36,26 @@ public final class YamlInput {
         CodePoints offsets = new CodePoints(text);
         LoadSettings settings = settings("", text);
         ScannerImpl scanner = new ScannerImpl(settings, new StreamReader(settings, new String(result)));
+        int depth = 0;
         try {
-            while (scanner.hasNext()) {
-                if (scanner.next() instanceof ScalarToken scalar) {
-                    int start =
-                            offsets.charOf(scalar.getStartMark().orElseThrow().getIndex());
+            for (int count = 0; scanner.hasNext(); count++) {
+                Token token = scanner.next();
+                int start = offsets.charOf(token.getStartMark().orElseThrow().getIndex());
+                if (token instanceof ScalarToken scalar) {
                     int end = offsets.charOf(scalar.getEndMark().orElseThrow().getIndex());
                     boolean block = scalar.getStyle() == ScalarStyle.LITERAL || scalar.getStyle() == ScalarStyle.FOLDED;
                     int from = block ? Math.min(endOfLine(text, start), end) : start;
                     text.getChars(from, end, result, from);
+                }
+                depth += switch (token.getTokenId()) {
+                    case FlowMappingStart, FlowSequenceStart -> 1;
+                    case FlowMappingEnd, FlowSequenceEnd -> -1;
+                    default -> 0;
+                };
+                if (depth > DataLimits.DEPTH || count > MAX_TOKENS) {
+                    // The text is past the limits of its reader, which must be able to refuse it quickly.
+                    text.getChars(start, text.length(), result, start);
+                    break;
                 }
             }
         } catch (YamlEngineException invalid) {

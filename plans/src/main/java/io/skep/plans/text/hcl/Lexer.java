@@ -24,6 +24,8 @@ final class Lexer {
         int opened();
     }
 
+    private static final int MAX_TOKENS = 2_000_000;
+
     private final String text;
     private final Reporter reporter;
     private final List<Token> tokens = new ArrayList<>();
@@ -51,6 +53,13 @@ final class Lexer {
         modes.push(first);
         while (at < text.length()) {
             modes.getFirst().step(this);
+            if (tokens.size() > MAX_TOKENS) {
+                reporter.lexical("File too large", "A file may hold at most 2,000,000 names, values and symbols.", at, at);
+            }
+            if (tokens.size() > MAX_TOKENS || reporter.isFull()) {
+                reporter.stop();
+                return List.of(new Token(TokenKind.END, text.length(), text.length()));
+            }
         }
         if (modes.size() > 1) {
             modes.getFirst().reportUnclosed(this);

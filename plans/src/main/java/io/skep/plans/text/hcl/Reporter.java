@@ -11,11 +11,14 @@ import java.util.Set;
  * lexer complained about, and complaints about the end of the file when something unclosed has swallowed the rest of it.
  */
 final class Reporter {
+    private static final int MAX_ERRORS = 1000;
+
     private final Fragment fragment;
     private final Diagnostics diagnostics;
     private final Set<Integer> linesTheLexerReported = new HashSet<>();
     private boolean restIsSwallowed;
     private boolean stopped;
+    private int errors;
 
     Reporter(Fragment fragment, Diagnostics diagnostics) {
         this.fragment = fragment;
@@ -32,6 +35,10 @@ final class Reporter {
 
     /** An error found by the lexer. */
     void lexical(String summary, String detail, int start, int end) {
+        if (isFull()) {
+            return;
+        }
+        errors++;
         Range place = range(start, end);
         linesTheLexerReported.add(place.start().line());
         diagnostics.error(summary, detail, place);
@@ -52,7 +59,8 @@ final class Reporter {
         Range place = diagnostic.subject().orElseThrow();
         boolean follows = linesTheLexerReported.contains(place.start().line())
                 || (restIsSwallowed && place.end().offset() >= endOffset());
-        if (!stopped && !follows) {
+        if (!stopped && !follows && !isFull()) {
+            errors++;
             diagnostics.add(diagnostic);
         }
     }
@@ -60,6 +68,11 @@ final class Reporter {
     /** From here on nothing more is reported. */
     void stop() {
         stopped = true;
+    }
+
+    /** Whether there are so many errors that the text is not HCL at all. Further ones are dropped. */
+    boolean isFull() {
+        return errors >= MAX_ERRORS;
     }
 
     boolean restIsSwallowed() {
