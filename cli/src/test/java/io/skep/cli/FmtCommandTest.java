@@ -3,6 +3,7 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -146,6 +147,22 @@ class FmtCommandTest {
         assertThat(playground.type("fmt", "topology.json").err()).contains("Only *.hcl and *.skepvars");
         assertThat(playground.type("fmt", "latin.hcl").err()).contains("latin.hcl is no UTF-8 text");
         assertThat(playground.type("fmt", "-", "main.hcl").err()).contains("given alone");
+    }
+
+    @Test
+    void utf_16_is_saved_as_utf_8_and_metadata_files_are_ignored() throws IOException {
+        Files.writeString(folder.resolve("main.hcl"), UGLY, StandardCharsets.UTF_16);
+        Files.write(folder.resolve("._main.hcl"), new byte[] {0, 5, -1});
+
+        assertThat(playground.type("fmt").exit()).isZero();
+        assertThat(text("main.hcl")).isEqualTo(NEAT);
+    }
+
+    @Test
+    void an_error_in_a_variable_file_quotes_no_value() throws IOException {
+        write("skep.skepvars", "password = two canary\n");
+
+        assertThat(playground.type("fmt").err()).contains("line 1").doesNotContain("canary");
     }
 
     @Test

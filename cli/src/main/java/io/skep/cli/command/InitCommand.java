@@ -179,7 +179,7 @@ public final class InitCommand implements Callable<Integer> {
     private String text(String file) {
         try {
             return file.equals("-")
-                    ? UserFiles.decode(skep.around().in().readAllBytes())
+                    ? UserFiles.text(skep.around().in())
                     : UserFiles.text(skep.directory().resolve(file));
         } catch (IOException failed) {
             throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);

@@ -21,7 +21,15 @@ public record Diagnostic(
         @Nullable Range subjectOrNull,
         List<ShownValue> values,
         @Nullable String hintOrNull) {
+    private static final int MAX_QUOTING_DETAIL = 4000;
+    private static final int KEPT_AT_EACH_END = 400;
+
     public Diagnostic {
+        // A message about a place in a file may quote a name or value of any length.
+        if (subjectOrNull != null && detail.length() > MAX_QUOTING_DETAIL && detail.indexOf('\n') < 0) {
+            detail = detail.substring(0, KEPT_AT_EACH_END) + " ... "
+                    + detail.substring(detail.length() - KEPT_AT_EACH_END);
+        }
         values = List.copyOf(values);
     }
 

@@ -11,7 +11,7 @@ import java.util.List;
 public final class DiagnosticText {
     private static final int MOST_LINES = 3;
 
-    /** Longer source lines and words are cut. */
+    /** Longer source lines are cut. */
     public static final int MAX_LINE_LENGTH = 400;
 
     private final Sources sources;
@@ -116,11 +116,6 @@ public final class DiagnosticText {
         return GraphemeColumns.of(line).charOf(column);
     }
 
-    /** A message may quote a name of any length. */
-    private static String shortened(String word) {
-        return word.length() > MAX_LINE_LENGTH ? word.substring(0, MAX_LINE_LENGTH) + "..." : word;
-    }
-
     private List<String> wrapped(String text) {
         List<String> lines = new ArrayList<>();
         for (String paragraph : text.split("\n", -1)) {
@@ -130,7 +125,7 @@ public final class DiagnosticText {
                     lines.add(line.toString());
                     line.setLength(0);
                 }
-                line.append(line.isEmpty() ? "" : " ").append(shortened(word));
+                line.append(line.isEmpty() ? "" : " ").append(word);
             }
             lines.add(line.toString());
         }

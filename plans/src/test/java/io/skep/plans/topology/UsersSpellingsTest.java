@@ -126,7 +126,8 @@ class UsersSpellingsTest {
         assertThat(diagnostics(Map.of())).containsOnlyOnce("Error").contains("File too large");
 
         write("main.hcl", "@ x\n".repeat(100_000));
-        assertThat(diagnostics(Map.of()).lines().filter(line -> line.startsWith("Error"))).hasSize(1000);
+        assertThat(diagnostics(Map.of()).lines().filter(line -> line.startsWith("Error")))
+                .hasSize(25_000);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.skep.swarm.stack;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
@@ -17,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads the files of one stack, and reports what cannot be read where it is asked for. Used by one thread. */
@@ -90,7 +90,11 @@ final class Reading {
             String text = decoded(path, asked);
             Matcher carriageReturn = LONE_CARRIAGE_RETURN.matcher(text);
             if (carriageReturn.find()) {
-                int line = 1 + (int) text.chars().limit(carriageReturn.start()).filter(each -> each == '\n').count();
+                int line = 1
+                        + (int) text.chars()
+                                .limit(carriageReturn.start())
+                                .filter(each -> each == '\n')
+                                .count();
                 warn(
                         "Unsupported line ending",
                         path,

@@ -54,7 +54,8 @@ final class Lexer {
         while (at < text.length()) {
             modes.getFirst().step(this);
             if (tokens.size() > MAX_TOKENS) {
-                reporter.lexical("File too large", "A file may hold at most 2,000,000 names, values and symbols.", at, at);
+                reporter.lexical(
+                        "File too large", "A file may hold at most 2,000,000 names, values and symbols.", at, at);
             }
             if (tokens.size() > MAX_TOKENS || reporter.isFull()) {
                 reporter.stop();

@@ -11,7 +11,7 @@ import java.util.Set;
  * lexer complained about, and complaints about the end of the file when something unclosed has swallowed the rest of it.
  */
 final class Reporter {
-    private static final int MAX_ERRORS = 1000;
+    private static final int MAX_ERRORS = 25_000;
 
     private final Fragment fragment;
     private final Diagnostics diagnostics;
