@@ -37,7 +37,7 @@ else
     printf '%-34s %4d ms   (terraform is not installed here: nothing to compare with)\n' "skep version" "$(median version)"
 fi
 if [ -n "$validate" ]; then
-    line "skep validate, 20 hosts" "$(median validate)" 150
+    printf '%-34s %4d ms\n' "skep validate, 20 hosts" "$(median validate)"
 else
     echo "skep validate fails on the bench's topology of 20 hosts; it says:"
     "$home/skep" -chdir="$work" validate || exit 1

@@ -75,8 +75,6 @@ jlink) link_runtime ;;
 esac
 
 say "creating the start-up caches"
-"$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$class_path" io.skep.cli.start.LinkAhead \
-    "$stage"/lib/cli-*.jar "$stage"/lib/plans-*.jar "$stage"/lib/drivers-*.jar "$stage"/lib/provision-*.jar "$stage"/lib/swarm-*.jar
 # A cache is valid only for jars with the modification times that it saw, and packages give every file the build's timestamp.
 timestamp=$(sed -n 's/.*<project.build.outputTimestamp>\(.*\)<.*/\1/p' "$home/pom.xml")
 touch -d "$timestamp" "$stage"/lib/*.jar

@@ -50,7 +50,7 @@ public final class Main {
         List<String> arguments = EnvironmentWords.with(Arguments.normalise(typed), around.environment());
         Surroundings escaping = around.escaping(
                 arguments.stream().takeWhile(argument -> !argument.equals("--")).anyMatch("--no-color"::equals));
-        return Shortcut.run(arguments, escaping).orElseGet(() -> new CommandLines(escaping).run(arguments));
+        return new CommandLines(escaping).run(arguments);
     }
 
     /** Answered before picocli is loaded: people and scripts ask this often. */
