@@ -69,7 +69,8 @@ final class CommandLines {
         CommandLine skep = new CommandLine(new Skep(around));
         subcommands.forEach(each -> skep.addSubcommand(each.name(), each.make().get()));
         skep.getSubcommands().values().forEach(TerraformHabits::acceptDisplayFlags);
-        return skep.setOverwrittenOptionsAllowed(true)
+        HelpLayout.apply(skep);
+return skep.setOverwrittenOptionsAllowed(true)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "skep",
-        description = "Houses Docker swarms: plan and apply one topology of hosts, engines, cluster and services.",
+        description = "Provision Docker Swarm clusters from one declarative topology: hosts, engines, swarm and services.",
         synopsisSubcommandLabel = "COMMAND",
         subcommandsRepeatable = false)
 public final class Skep {
@@ -44,7 +44,7 @@ public final class Skep {
     @Option(
             names = "--chdir",
             paramLabel = "DIR",
-            description = "Work in DIR, as if skep had been started there. Stands before the command.")
+            description = "Run as if skep had been started in DIR. Must come before the command.")
     private Path chdir = Path.of("");
 
     @Option(

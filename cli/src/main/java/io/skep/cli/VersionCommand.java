@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Prints the version. {@link Main} answers the plain spelling itself; this is for help and for odd spellings. */
-@Command(name = "version", description = "Show the version of skep.")
+@Command(name = "version", description = "Show the version of skep.", footer = "  skep version")
 final class VersionCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

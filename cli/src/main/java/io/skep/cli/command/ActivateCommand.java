@@ -20,12 +20,12 @@ import picocli.CommandLine.Parameters;
 /** Has nodes take tasks that were drained or paused. */
 @Command(
         name = "activate",
-        description = "Have hosts take tasks again. Tasks that run elsewhere stay there: skep rebalance.")
+        description = {"Let drained hosts receive tasks again.", "Running tasks do not move back: use skep rebalance for that."}, footer = "  skep activate worker-1")
 public final class ActivateCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "HOST", description = "The hosts, by name or address.")
+    @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
 
     @Override

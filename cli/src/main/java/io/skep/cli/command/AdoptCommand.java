@@ -15,10 +15,7 @@ import picocli.CommandLine.Option;
 /** Writes a topology for a swarm that was made by hand. Only looks at hosts; writes files of the topology's folder. */
 @Command(
         name = "adopt",
-        description = {
-            "Write a topology for a swarm that was made without skep, with the blocks that take it up.",
-            "The hosts are those of the topology in this folder, or are found from one manager's address."
-        })
+        description = {"Generate a topology that imports an existing swarm.", "Uses the hosts of the topology in this directory, or discovers them from a manager's address."}, footer = "  skep adopt -address=192.0.2.10 -user=admin")
 public final class AdoptCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -26,33 +23,33 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "A manager; the other nodes are found through it. May be given several times.")
+            description = "A manager, through which the other nodes are discovered. Repeatable.")
     private final List<String> addresses = new ArrayList<>();
 
     @Option(
             names = "--user",
             defaultValue = "root",
             paramLabel = "USER",
-            description = "Whom to log in as. Default: root.")
+            description = "The SSH user. Default: root.")
     private String user = "root";
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "Private key; without it the SSH agent's keys are used.")
+            description = "The SSH private key. Default: the keys of the SSH agent.")
     private @Nullable String key;
 
     @Option(
             names = "--port",
             defaultValue = "22",
             paramLabel = "N",
-            description = "Port of the SSH servers. Default: 22.")
+            description = "The SSH port. Default: 22.")
     private int port;
 
     @Option(
             names = "--known-hosts",
             paramLabel = "FILE",
-            description = "File that lists the hosts' keys. Default: ~/.ssh/known_hosts.")
+            description = "The known_hosts file. Default: ~/.ssh/known_hosts.")
     private @Nullable String knownHosts;
 
     @Option(

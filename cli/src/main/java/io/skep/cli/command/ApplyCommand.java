@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes the cluster what the topology says, or carries out a saved plan. */
-@Command(name = "apply", description = "Make the cluster what the topology says: plan, ask, do.")
+@Command(name = "apply", description = {"Create or update the cluster to match the topology.", "Shows a plan and asks for approval, unless a saved plan is given. An interrupted apply resumes when you run it again."}, footer = {"  skep apply", "  skep apply next.plan", "  skep apply -replace='host.worker[0]'"})
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -23,15 +23,15 @@ public final class ApplyCommand implements Callable<Integer> {
             description = "Skip approval of the plan, and of what it needs installed on this machine.")
     private boolean approved;
 
-    @Option(names = "--destroy", description = "Take everything down; the same as skep destroy.")
+    @Option(names = "--destroy", description = "Destroy everything; the same as skep destroy.")
     private boolean destroy;
 
     @Option(
             names = "--skip-preflight",
-            description = "Do not look hosts over before engines are installed on them or they join the swarm.")
+            description = "Skip the checks of hosts, engines and the swarm that run before the first step.")
     private boolean skipsPreflight;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan: done without asking.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan, which is applied without asking.")
     private @Nullable Path file;
 
     @Override

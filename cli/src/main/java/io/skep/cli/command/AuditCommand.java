@@ -11,16 +11,12 @@ import picocli.CommandLine.Option;
 /** Judges the topology's hosts by the CIS Docker Benchmark. Changes nothing on them. */
 @Command(
         name = "audit",
-        description = {
-            "Judge the hosts by the CIS Docker Benchmark: each item with its number, what became of it, and why.",
-            "Nothing is changed on them. Exit code 1: some item fails, or a host is not reached.",
-            "engine { hardening = \"cis\" } sets what a swarm can go on with."
-        })
+        description = {"Check the hosts against the CIS Docker Benchmark.", "Changes nothing. Exits with 1 if a check fails or a host is unreachable. engine { hardening = \"cis\" } applies the settings that are compatible with a swarm."}, footer = "  skep audit -failed")
 public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--failed", description = "Show only the items that fail.")
+    @Option(names = "--failed", description = "Show only failed checks.")
     private boolean failed;
 
     @Override

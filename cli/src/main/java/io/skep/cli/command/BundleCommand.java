@@ -30,10 +30,7 @@ import picocli.CommandLine.ParentCommand;
 /** Packs all that a topology's hosts need without a network into one file. Looks at no host. */
 @Command(
         name = "bundle",
-        description = {
-            "Pack what the topology's hosts need where there is no network into one file.",
-            "It holds an engine, and the images that services run. Hosts get it by engine { source = \"bundle\"  bundle { file } }."
-        })
+        description = {"Pack an engine and images for hosts with no network.", "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."}, footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")
 public final class BundleCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -42,13 +39,13 @@ public final class BundleCommand implements Callable<Integer> {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Where to write it. Default: site.skepbundle.")
+    @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: site.skepbundle.")
     private Path out = Path.of("site.skepbundle");
 
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "The engine: one of Docker's static archives, such as docker-28.5.2.tgz.")
+            description = "Take the engine from one of Docker's static archives, such as docker-28.5.2.tgz.")
     private @Nullable Path archive;
 
     @Option(
@@ -57,13 +54,13 @@ public final class BundleCommand implements Callable<Integer> {
             fallbackValue = "",
             paramLabel = "DIR",
             description =
-                    "The engine: the .deb files in DIR; without DIR docker.io with all it needs, as apt has it here.")
+                    "Take the engine from the .deb files in DIR. Without DIR, download docker.io and its dependencies with this machine's apt.")
     private @Nullable String packages;
 
     @Option(
             names = "--image",
             paramLabel = "NAME",
-            description = "One more image than the services run. May be given several times.")
+            description = "Include this image in addition to those of the services. Repeatable.")
     private final List<String> images = new ArrayList<>();
 
     @Override

@@ -14,19 +14,19 @@ import picocli.CommandLine.ParentCommand;
 /** Prints the options with which {@code docker} speaks with a host's engine over TLS. Reads the record only. */
 @Command(
         name = "config",
-        description = "Print the options with which the docker command reaches a host's engine over TLS.")
+        description = "Print docker flags that connect to an engine over TLS.", footer = "  skep config manager-1")
 public final class ConfigCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Its name or address; the only one where left out.")
+    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description = "With the certificate of this client; else the first.")
+            description = "Use this client's certificate. Default: the first client.")
     private @Nullable String client;
 
     @Override

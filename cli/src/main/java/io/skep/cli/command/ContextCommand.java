@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** The family of commands about contexts of the {@code docker} command. */
 @Command(
         name = "context",
-        description = "Make and remove contexts with which the docker command reaches engines over TLS.",
+        description = "Manage Docker contexts for engines with TLS.", footer = "  skep context create manager-1",
         subcommands = {ContextCreateCommand.class, ContextRmCommand.class})
 public final class ContextCommand implements Callable<Integer> {
     @Spec

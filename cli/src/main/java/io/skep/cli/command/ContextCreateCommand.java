@@ -16,22 +16,22 @@ import picocli.CommandLine.Spec;
 /** Makes a context; each apply lets it follow what is renewed, and removes it with its engine. */
 @Command(
         name = "create",
-        description = "Make a context of the docker command for a host's engine; each apply keeps it up to date.")
+        description = {"Create a Docker context for a host's engine.", "Each apply keeps the context up to date."}, footer = "  skep context create manager-1 -name=production")
 public final class ContextCreateCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Its name or address; the only one where left out.")
+    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What the context is called; else TOPOLOGY-HOST.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name of the context. Default: TOPOLOGY-HOST.")
     private @Nullable String name;
 
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description = "With the certificate of this client; else the first.")
+            description = "Use this client's certificate. Default: the first client.")
     private @Nullable String client;
 
     @Override

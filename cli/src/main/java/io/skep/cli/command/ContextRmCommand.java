@@ -9,13 +9,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Removes a context that skep made. */
-@Command(name = "rm", description = "Remove a context of the docker command that skep made.")
+@Command(name = "rm", description = "Remove a Docker context that skep created.", footer = "  skep context rm production")
 public final class ContextRmCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "NAME", description = "What the context is called.")
+    @Parameters(paramLabel = "NAME", description = "The name of the context.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private String name;
 

@@ -6,12 +6,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Takes down everything that skep made in this folder: a plan whose wanted set is empty. */
-@Command(name = "destroy", description = "Take down everything that skep made here: plan, ask, do.")
+@Command(name = "destroy", description = {"Destroy everything in the state.", "Shows a plan and asks for approval."}, footer = "  skep destroy")
 public final class DestroyCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean approved;
 
     @Override

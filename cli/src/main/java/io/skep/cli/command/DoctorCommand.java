@@ -10,17 +10,14 @@ import picocli.CommandLine.Option;
 /** Looks the topology's hosts over: each alone, and the ports from each to each other. Changes nothing on them. */
 @Command(
         name = "doctor",
-        description = {
-            "Look the hosts over: ports from each to each other, clocks, disks, address pools, MTU, DNS, engines, kernels.",
-            "Nothing is changed on them. Exit code 1: something is found that a swarm cannot work with."
-        })
+        description = {"Diagnose hosts, their network, and the swarm.", "Checks ports between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."}, footer = {"  skep doctor", "  skep doctor -no-ports -json"})
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
     @Option(
             names = "--no-ports",
-            description = "Leave out the ports, which take five seconds, or fifteen where one is blocked.")
+            description = "Skip the port checks, which take five seconds, or fifteen if a port is blocked.")
     private boolean noPorts;
 
     @Override

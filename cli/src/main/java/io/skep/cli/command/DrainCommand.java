@@ -27,27 +27,23 @@ import picocli.CommandLine.Parameters;
 /** Takes the tasks off nodes while every service keeps as many as it has. */
 @Command(
         name = "drain",
-        description = {
-            "Take the tasks off hosts, one after the other, and wait until they run elsewhere.",
-            "Exit code 8: a service would have fewer tasks; the host takes tasks as before."
-        })
+        description = {"Move all tasks off hosts, one host at a time.", "Waits until the tasks run elsewhere. Exits with 8 and leaves the host active if a service would lose tasks."}, footer = "  skep drain worker-1")
 public final class DrainCommand implements Callable<Integer> {
     private static final Set<String> SURGES = Set.of("start-first", "all", "none");
 
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "HOST", description = "The hosts, by name or address.")
+    @Parameters(arity = "1..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--surge",
             paramLabel = "WHICH",
-            description = "Which services have more tasks meanwhile: start-first (those that update so), all, none."
-                    + " Default: as the swarm's block upgrade says.")
+            description = "Which services start extra tasks before the drain: start-first (those with that update order), all or none. Default: the swarm's upgrade.surge.")
     private @Nullable String surge;
 
-    @Option(names = "--force", description = "Drain them although services will lack tasks.")
+    @Option(names = "--force", description = "Drain even if services lose tasks.")
     private boolean force;
 
     @Override

@@ -16,30 +16,30 @@ import picocli.CommandLine.ParentCommand;
 /** Prints what a shell is to be told so that {@code docker} speaks with a host's engine over TLS. Reads the record only. */
 @Command(
         name = "env",
-        description = "Print the variables with which the docker command reaches a host's engine over TLS.")
+        description = {"Print variables that connect docker to an engine over TLS.", "Load them with: eval \"$(skep env HOST)\""}, footer = "  skep env manager-1")
 public final class EnvCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Its name or address; the only one where left out.")
+    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
     @Option(
             names = "--shell",
             paramLabel = "SHELL",
-            description = "For sh, fish, powershell, cmd, tcsh or emacs; else for the shell that SHELL names.")
+            description = "The syntax: sh, fish, powershell, cmd, tcsh or emacs. Default: that of $SHELL.")
     private @Nullable String shell;
 
     @Option(
             names = {"-u", "--unset"},
-            description = "Print what takes the variables away again.")
+            description = "Print commands that unset the variables.")
     private boolean unset;
 
     @Option(
             names = "--client",
             paramLabel = "NAME",
-            description = "With the certificate of this client; else the first.")
+            description = "Use this client's certificate. Default: the first client.")
     private @Nullable String client;
 
     @Override

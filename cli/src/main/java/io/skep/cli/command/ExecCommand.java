@@ -27,11 +27,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a command on hosts over SSH, or in the container of one task of a service. */
 @picocli.CommandLine.Command(
         name = "exec",
-        description = {
-            "Run a command on hosts, or in a task's container: skep exec -all -- uptime",
-            "On hosts it runs as root, on several at once. Words are taken as they are typed; for a shell type: -- sh -c '...'",
-            "Exit code 1: it failed somewhere, or a host was not reached."
-        })
+        description = {"Run a command on hosts, or in a service's container.", "On hosts it runs as root, on several at once, without a shell: use -- sh -c '...' for one. Exits with 1 if it fails anywhere or a host is unreachable."}, footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
 public final class ExecCommand implements Callable<Integer> {
     /** Until the user breaks it off. */
     private static final Duration LIMIT = Duration.ofDays(365);
@@ -43,19 +39,19 @@ public final class ExecCommand implements Callable<Integer> {
             names = "--host",
             paramLabel = "HOST",
             description =
-                    "Run it on this host, by name or address; with -service in a task there. May be given several times.")
+                    "Run on this host; with -service, in a task on this host. Repeatable.")
     private final List<String> named = new ArrayList<>();
 
-    @Option(names = "--all", description = "Run it on all hosts that are recorded.")
+    @Option(names = "--all", description = "Run on every host in the state.")
     private boolean all;
 
     @Option(
             names = "--service",
             paramLabel = "SERVICE",
-            description = "Run it in the container of one running task of this service.")
+            description = "Run in the container of one running task of this service.")
     private @Nullable String service;
 
-    @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The command and its words, after --.")
+    @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The command and its arguments, after --.")
     private final List<String> words = new ArrayList<>();
 
     @Override

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "explain",
         description =
-                "Tell what may be written in a block: explain service, explain service.update, explain host.driver.aws")
+                "Describe the blocks and fields of a topology.", footer = {"  skep explain service.update", "  skep explain host.driver.aws"})
 public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -32,7 +32,7 @@ public final class ExplainCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "",
             paramLabel = "BLOCK[.FIELD]",
-            description = "A block, a block in it, or a field. Without it, the blocks are listed.")
+            description = "A block, a nested block or a field. Default: list all blocks.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private String path;
 

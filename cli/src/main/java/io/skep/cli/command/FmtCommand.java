@@ -22,10 +22,7 @@ import picocli.CommandLine.ParentCommand;
 /** Lays out files of the language, changing only white space. A file with a syntax error stays as it is. */
 @Command(
         name = "fmt",
-        description = {
-            "Lay out *.hcl and *.skepvars files, changing only white space.",
-            "Exit code 3 with -check: some file is not laid out."
-        })
+        description = {"Format *.hcl and *.skepvars files.", "Changes only white space."}, footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
 public final class FmtCommand implements Callable<Integer> {
     private static final String INPUT = "-";
 
@@ -36,16 +33,16 @@ public final class FmtCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR|-",
-            description = "What to lay out; - is standard input, to standard output. Default: the folder.")
+            description = "What to format; - formats standard input to standard output. Default: the working directory.")
     private List<String> targets = new ArrayList<>();
 
-    @Option(names = "--check", description = "Write nothing; exit with 3 if some file is not laid out.")
+    @Option(names = "--check", description = "Write nothing, and exit with 3 if a file is not formatted.")
     private boolean check;
 
-    @Option(names = "--diff", description = "Show what changes.")
+    @Option(names = "--diff", description = "Show the changes as a diff.")
     private boolean diff;
 
-    @Option(names = "--recursive", description = "Also the folders inside, but for hidden ones.")
+    @Option(names = "--recursive", description = "Include subdirectories, except hidden ones.")
     private boolean recursive;
 
     @Option(
@@ -63,10 +60,10 @@ public final class FmtCommand implements Callable<Integer> {
             defaultValue = "true",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "Whether to list the files that are not laid out yet.")
+            description = "Whether to list the files that need formatting.")
     private boolean list;
 
-    @Option(names = "--no-color", description = "Print no colours.")
+    @Option(names = "--no-color", description = "Disable colored output.")
     private boolean noColour;
 
     private boolean refused;

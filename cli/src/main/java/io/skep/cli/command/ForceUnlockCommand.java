@@ -18,17 +18,17 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "force-unlock",
         description =
-                "Break the lock of a run that will never give it up. Should it go on all the same, it can write no more.")
+                {"Release a stale lock on the state.", "If the run that held the lock is still alive, it can no longer write to the state."}, footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
 public final class ForceUnlockCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(paramLabel = "ID", description = "The lock's id, as lock show tells it.")
+    @Parameters(paramLabel = "ID", description = "The lock ID, as printed by skep lock show.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String id;
 
-    @Option(names = "--force", description = "Do not ask.")
+    @Option(names = "--force", description = "Skip interactive approval.")
     private boolean forced;
 
     @Mixin

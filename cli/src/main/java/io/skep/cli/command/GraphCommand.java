@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Draws what needs what. Looks at no host. */
-@Command(name = "graph", description = "Draw what needs what: the topology, or the steps of a saved plan.")
+@Command(name = "graph", description = "Draw the dependencies of resources or of a plan's steps.", footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
 public final class GraphCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -40,7 +40,7 @@ public final class GraphCommand implements Callable<Integer> {
             names = "--type",
             defaultValue = "dot",
             paramLabel = "dot|mermaid|svg",
-            description = "The language of the picture. Default: dot.")
+            description = "The output format. Default: dot.")
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Form type;
 

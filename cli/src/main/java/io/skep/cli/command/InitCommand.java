@@ -28,14 +28,7 @@ import picocli.CommandLine.Spec;
 /** Writes a first topology: an example, or one for existing machines. Connects to no machine and overwrites no file. */
 @Command(
         name = "init",
-        description = {
-            "Write a first topology, from an example or for existing machines.",
-            "Unlike Terraform, skep needs no init before plan.",
-            "From an example: skep init -example quickstart",
-            "For existing machines: skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
-            "For Vagrant's machines: vagrant ssh-config | skep init -vagrant -",
-            "It connects to no machine and overwrites no file. An example adds its patterns to .gitignore."
-        })
+        description = {"Write a topology, from an example or for existing hosts.", "Unlike Terraform, skep needs no init before plan. It connects to no host and overwrites no file. An example adds its patterns to .gitignore."}, footer = {"  skep init -example quickstart", "  skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2", "  skep init -ansible inventory.ini", "  vagrant ssh-config | skep init -vagrant -"})
 public final class InitCommand implements Callable<Integer> {
     private static final int MANY = 3;
 
@@ -54,13 +47,13 @@ public final class InitCommand implements Callable<Integer> {
             description = "Write this example into the working directory. Without a name, list the examples.")
     private @Nullable String example;
 
-    @Parameters(arity = "0..*", paramLabel = "ADDRESS", description = "A machine: ssh://user@host:port, or user@host.")
+    @Parameters(arity = "0..*", paramLabel = "ADDRESS", description = "A host: ssh://user@host:port, or user@host.")
     private final List<String> addresses = new ArrayList<>();
 
     @Option(
             names = "--vagrant",
             paramLabel = "FILE",
-            description = "What vagrant ssh-config printed; - for standard input.")
+            description = "The output of vagrant ssh-config; - for standard input.")
     private @Nullable String vagrant;
 
     @Option(
@@ -73,10 +66,10 @@ public final class InitCommand implements Callable<Integer> {
             names = "--managers",
             paramLabel = "N",
             description =
-                    "So many of the first machines are managers. Default: an inventory's group managers; otherwise 3, or 1 of fewer machines.")
+                    "Make the first N hosts managers. Default: an inventory's group \"managers\"; otherwise 3, or 1 if there are fewer hosts.")
     private int managers;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "Private key for the machines typed.")
+    @Option(names = "--key", paramLabel = "FILE", description = "The SSH private key for the hosts given as arguments.")
     private @Nullable String key;
 
     @Option(

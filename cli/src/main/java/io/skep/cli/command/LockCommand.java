@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** The family of commands about the lock on the state. */
 @Command(
         name = "lock",
-        description = "See who holds the lock on the state.",
+        description = "Inspect the lock on the state.", footer = "  skep lock show",
         subcommands = {LockShowCommand.class})
 public final class LockCommand implements Callable<Integer> {
     @Spec

@@ -19,14 +19,14 @@ final class LockOptions {
             fallbackValue = "true",
             paramLabel = "true|false",
             description =
-                    "Whether to take the lock on the state; false only when you know that nobody else works on it.")
+                    "Whether to lock the state. Use false only if no other run can be using it.")
     private boolean lock;
 
     @Option(
             names = "--lock-timeout",
             defaultValue = "0s",
             paramLabel = "DURATION",
-            description = "How long to wait for the lock, such as 30s or 5m. Default: not at all.")
+            description = "How long to wait for the lock, such as 30s or 5m. Default: do not wait.")
     private String timeout = "0s";
 
     boolean takesLock() {

@@ -22,32 +22,29 @@ import picocli.CommandLine.Parameters;
 /** What the tasks of a service print. Takes no lock and changes nothing. */
 @Command(
         name = "logs",
-        description = {
-            "Show what the tasks of a service printed, each line behind its task and host.",
-            "What they print to standard error goes there."
-        })
+        description = {"Show the logs of a service's tasks.", "Each line is prefixed with its task and host. A task's standard error goes to standard error."}, footer = "  skep logs web -follow -tail=20")
 public final class LogsCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Parameters(paramLabel = "SERVICE", description = "The service, by its name or address.")
+    @Parameters(paramLabel = "SERVICE", description = "Service name or resource address.")
     private String service = "";
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on with what is printed from now on; also after a connection was lost.")
+            description = "Keep printing new lines, reconnecting if the connection is lost.")
     private boolean follow;
 
-    @Option(names = "--tail", paramLabel = "N", description = "Only the last N lines of each task. Default: all.")
+    @Option(names = "--tail", paramLabel = "N", description = "Show only the last N lines of each task. Default: all.")
     private @Nullable Integer tail;
 
     @Option(
             names = "--since",
             paramLabel = "MOMENT",
-            description = "Only what was printed since: 10m, 1h30m or 2d ago, or 2026-01-31T12:00:00Z.")
+            description = "Show only lines since a duration ago (10m, 1h30m, 2d) or a time (2026-01-31T12:00:00Z).")
     private @Nullable String since;
 
-    @Option(names = "--timestamps", description = "Show when each line was printed.")
+    @Option(names = "--timestamps", description = "Show the time of each line.")
     private boolean timestamps;
 
     @Override

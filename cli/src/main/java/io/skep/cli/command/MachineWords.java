@@ -14,7 +14,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "machine",
         description =
-                "Docker Machine's commands, one host at a time, on its own store: create, ls, env, ssh and the others.")
+                "Run docker-machine commands on a separate machine store.", footer = "  skep machine ls")
 public final class MachineWords implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

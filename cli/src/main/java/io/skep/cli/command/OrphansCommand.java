@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 /** Finds hosts that bear the topology's name and are in no state that is kept here, and takes down those of a lost one. */
 @Command(
         name = "orphans",
-        description = {
-            "Show hosts that bear this topology's name and that its state does not record.",
-            "They are those of a lost state, or of another folder's. With -destroy they are taken down."
-        })
+        description = {"List hosts of this topology that are not in the state.", "They belong to a lost state, or to the state of another directory."}, footer = "  skep orphans")
 public final class OrphansCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -33,10 +30,10 @@ public final class OrphansCommand implements Callable<Integer> {
     @Option(
             names = "--destroy",
             paramLabel = "LINEAGE",
-            description = "Take down the hosts of the lost state with this lineage.")
+            description = "Destroy the hosts of the lost state with this lineage.")
     private @Nullable String lost;
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean approved;
 
     @Override

@@ -22,19 +22,19 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Prints outputs as they were after the last apply. */
-@Command(name = "output", description = "Print the topology's outputs as they were after the last apply.")
+@Command(name = "output", description = "Show the output values of the last apply.", footer = {"  skep output", "  skep output -raw manager"})
 public final class OutputCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this output.")
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Show only this output.")
     private @Nullable String name;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Option(names = "--raw", description = "Print the text of one output, without quotes and line feed.")
+    @Option(names = "--raw", description = "Print one output as plain text, without quotes or a newline.")
     private boolean raw;
 
     @Override

@@ -18,18 +18,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows what apply would do. Changes nothing. */
-@Command(name = "plan", description = "Show what apply would do, and change nothing.")
+@Command(name = "plan", description = "Show the changes that apply would make.", footer = {"  skep plan", "  skep plan -out=next.plan"})
 public final class PlanCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Save the plan, so that apply FILE does exactly this.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Save the plan, so that skep apply FILE makes exactly these changes.")
     private @Nullable Path out;
 
-    @Option(names = "--detailed-exitcode", description = "End with 2 when there are changes, 0 when there are none.")
+    @Option(names = "--detailed-exitcode", description = "Exit with 2 if there are changes, and with 0 if there are none.")
     private boolean detailed;
 
-    @Option(names = "--destroy", description = "Plan to take everything down.")
+    @Option(names = "--destroy", description = "Plan to destroy everything.")
     private boolean destroy;
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** What {@code plan}, {@code apply} and {@code destroy} have in common. */
 final class PlanningOptions {
-    static final String PRICES = "Tell what the hosts cost a month, by the prices in this file.";
+    static final String PRICES = "Estimate the monthly cost of the hosts from the prices in this file.";
 
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
@@ -30,28 +30,28 @@ final class PlanningOptions {
             names = "--target",
             paramLabel = "ADDRESS",
             description =
-                    "Plan only this resource and what it needs; * stands for any text. May be given several times.")
+                    "Plan only this resource and its dependencies; * is a wildcard. Repeatable.")
     private final List<String> targets = new ArrayList<>();
 
     @Option(
             names = "--exclude",
             paramLabel = "ADDRESS",
             description =
-                    "Leave out this resource and all that needs it; * stands for any text. May be given several times.")
+                    "Leave out this resource and all that depend on it; * is a wildcard. Repeatable.")
     private final List<String> excludes = new ArrayList<>();
 
     @Option(
             names = "--replace",
             paramLabel = "ADDRESS",
-            description = "Make this resource anew. May be given several times.")
+            description = "Force replacement of this resource. Repeatable.")
     private final List<String> replaces = new ArrayList<>();
 
     @Option(
             names = "--refresh-only",
-            description = "Change nothing: show what changed behind skep's back; apply then records that.")
+            description = "Only show drift. Applying such a plan updates the state and changes nothing else.")
     private boolean refreshOnly;
 
-    @Option(names = "--expect-no-changes", description = "End with 2 and do nothing when there are any changes.")
+    @Option(names = "--expect-no-changes", description = "If there are any changes, make none and exit with 2.")
     private boolean expectsNothing;
 
     @Option(
@@ -60,19 +60,19 @@ final class PlanningOptions {
             defaultValue = "true",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "Whether to look at what is there before planning; false: believe the state.")
+            description = "Whether to read the real resources before planning; false trusts the state.")
     private boolean refresh;
 
     @Option(
             names = "--parallelism",
             defaultValue = "10",
             paramLabel = "N",
-            description = "How many looks or steps may be under way at once. Default: 10.")
+            description = "Limit the number of concurrent operations. Default: 10.")
     private int parallelism;
 
     @Option(
             names = "--forget-unreachable",
-            description = "Forget what is to be removed and cannot be reached, and leave it behind as it is.")
+            description = "If a resource to be destroyed is unreachable, only remove it from the state.")
     private boolean forgetsUnreachable;
 
     @Option(names = "--prices", paramLabel = "FILE", description = PRICES)

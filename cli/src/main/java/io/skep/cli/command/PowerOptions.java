@@ -12,13 +12,13 @@ import picocli.CommandLine.Parameters;
 
 /** What may be typed behind {@code stop}, {@code start} and {@code restart}. */
 final class PowerOptions {
-    @Parameters(arity = "0..*", paramLabel = "HOST", description = "The hosts, by name or address.")
+    @Parameters(arity = "0..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> named = new ArrayList<>();
 
-    @Option(names = "--all", description = "All hosts that are recorded.")
+    @Option(names = "--all", description = "Every host in the state.")
     private boolean all;
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean approved;
 
     boolean all() {

@@ -21,10 +21,7 @@ import picocli.CommandLine.Parameters;
 /** The tasks of all services, or of some, or on some hosts. Takes no lock and changes nothing. */
 @Command(
         name = "ps",
-        description = {
-            "Show the tasks of the swarm: where each is, how it fares and since when.",
-            "Without -all or -state those that matter now: what is to run, and why it does not."
-        })
+        description = {"List the swarm's tasks with their hosts and states.", "By default, lists the tasks that should be running, and why some are not."}, footer = {"  skep ps", "  skep ps web -all"})
 public final class PsCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -32,10 +29,10 @@ public final class PsCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "SERVICE|HOST",
-            description = "Only tasks of these services and on these hosts, by name or address.")
+            description = "List only the tasks of these services or on these hosts.")
     private final List<String> words = new ArrayList<>();
 
-    @Option(names = "--all", description = "Show also the tasks that are over, as far as the swarm remembers them.")
+    @Option(names = "--all", description = "Include finished tasks from the swarm's task history.")
     private boolean all;
 
     @Option(
@@ -43,7 +40,7 @@ public final class PsCommand implements Callable<Integer> {
             paramLabel = "STATE",
             split = ",",
             description =
-                    "Only tasks in these states, over or not: running, failed, pending ... May be given several times.")
+                    "List only tasks in this state, such as running, failed or pending. Repeatable.")
     private final List<String> states = new ArrayList<>();
 
     @Override

@@ -19,10 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Spreads tasks over the nodes that may have them, after a node came back or joined. */
 @Command(
         name = "rebalance",
-        description = {
-            "Spread the tasks of services anew that are unevenly placed, as after a host came back or joined.",
-            "Their tasks are started anew as their update settings say, one service after the other."
-        })
+        description = {"Spread unevenly placed tasks across the nodes.", "Useful after a host has joined or returned. Restarts the tasks of one service at a time, following its update settings."}, footer = {"  skep rebalance", "  skep rebalance web"})
 public final class RebalanceCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -30,10 +27,10 @@ public final class RebalanceCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "SERVICE",
-            description = "Only these services, by name or address. Default: all that skep made or took up.")
+            description = "Service names or resource addresses. Default: all services that skep manages.")
     private final List<String> services = new ArrayList<>();
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean approved;
 
     @Override

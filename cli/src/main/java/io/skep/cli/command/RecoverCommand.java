@@ -20,24 +20,24 @@ import picocli.CommandLine.Option;
 /** Makes a damaged, torn or lost state good again, from what can be read of it and from the world. */
 @Command(
         name = "recover",
-        description = "Make a damaged or lost state good again: read what can be read, look at the world, ask, write.")
+        description = {"Rebuild a damaged or lost state.", "Reads what remains of the state, refreshes the real resources, and asks before writing."}, footer = "  skep recover -dry-run")
 public final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--generation", paramLabel = "N", description = "Go back to this one of state generations.")
+    @Option(names = "--generation", paramLabel = "N", description = "Return to this generation, as listed by skep state generations.")
     private @Nullable Long generation;
 
     @Option(
             names = "--lineage",
             paramLabel = "ID",
-            description = "The lost state's lineage, where nothing else tells it.")
+            description = "The lineage of the lost state, if it cannot be determined otherwise.")
     private @Nullable String lineage;
 
-    @Option(names = "--dry-run", description = "Only say what would be recorded.")
+    @Option(names = "--dry-run", description = "Only show what would be written to the state.")
     private boolean tried;
 
-    @Option(names = "--auto-approve", description = "Do not ask.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval.")
     private boolean approved;
 
     @Override

@@ -7,10 +7,7 @@ import picocli.CommandLine.Mixin;
 /** Turns hosts off and on again. */
 @Command(
         name = "restart",
-        description = {
-            "Turn hosts off and on, one after the other; their tasks run elsewhere meanwhile.",
-            "Exit code 8: a service would lack tasks, or the managers their majority; nothing was done."
-        })
+        description = {"Drain and reboot hosts, one at a time.", "Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."}, footer = "  skep restart worker-1 worker-2")
 public final class RestartCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -24,21 +24,18 @@ import picocli.CommandLine.Parameters;
 /** Copies files to hosts, from them, and from one to another, over connections like those of apply. */
 @Command(
         name = "scp",
-        description = {
-            "Copy files: skep scp bravo:/etc/hosts hosts, skep scp -r site bravo:/srv, skep scp bravo:a charlie:b",
-            "Files are read and written as the user who logs in. From host to host they go through this machine."
-        })
+        description = {"Copy files to, from or between hosts.", "Files are read and written as the SSH user. Copies between hosts pass through this machine."}, footer = {"  skep scp worker-1:/etc/hosts hosts", "  skep scp -r site worker-1:/srv"})
 public final class ScpCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "-r", description = "Copy folders with what is in them.")
+    @Option(names = "-r", description = "Copy directories recursively.")
     private boolean recursive;
 
     @Parameters(
             arity = "2..*",
             paramLabel = "FILE",
-            description = "What is copied, and last where to: HOST:PATH, or a path of this machine.")
+            description = "The sources, then the destination. Each is HOST:PATH or a local path.")
     private final List<String> typed = new ArrayList<>();
 
     @Override

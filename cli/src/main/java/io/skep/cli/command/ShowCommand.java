@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Shows a saved plan, or what the state records. Looks at no host. */
-@Command(name = "show", description = "Show a saved plan, or what skep knows of what it made.")
+@Command(name = "show", description = "Show the state or a saved plan.", footer = {"  skep show", "  skep show -json next.plan"})
 public final class ShowCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan; without it, the state is shown.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved plan. Default: show the state.")
     private @Nullable Path file;
 
     @Mixin
@@ -47,7 +47,7 @@ public final class ShowCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON document.")
     private boolean json;
 
-    @Option(names = "--no-color", description = "Print no colours.")
+    @Option(names = "--no-color", description = "Disable colored output.")
     private boolean noColour;
 
     @Override

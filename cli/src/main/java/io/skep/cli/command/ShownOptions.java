@@ -6,10 +6,10 @@ import picocli.CommandLine.Option;
 
 /** How a command that works for a while shows itself. */
 final class ShownOptions {
-    @Option(names = "--json", description = "Print one JSON object a line, for programs.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
 
-    @Option(names = "--no-color", description = "Print no colours. NO_COLOR in the environment does the same.")
+    @Option(names = "--no-color", description = "Disable colored output. NO_COLOR in the environment does the same.")
     private boolean noColour;
 
     @Option(names = "--compact-warnings", description = "Show only the summary and the location of each warning.")
@@ -21,7 +21,7 @@ final class ShownOptions {
             defaultValue = "true",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "Whether to ask; false: fail instead.")
+            description = "Whether to prompt for input; false fails instead.")
     private boolean input;
 
     @Mixin

@@ -22,10 +22,7 @@ import picocli.CommandLine.ParentCommand;
 /** Opens a terminal on a host, or runs a command there, with the ssh of this machine and all that skep knows of the way there. */
 @Command(
         name = "ssh",
-        description = {
-            "Open a terminal on a host, or run a command there: skep ssh bravo -- docker node ls",
-            "It is this machine's ssh, with keys, jumps and host keys as the topology says them. Its exit code is ssh's."
-        })
+        description = {"Open a shell or run a command on a host.", "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."}, footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
 public final class SshCommand implements Callable<Integer> {
     private static final String PROGRAM = "ssh";
 
@@ -33,13 +30,13 @@ public final class SshCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
     private Skep skep;
 
-    @Parameters(index = "0", paramLabel = "HOST", description = "Name or address of a host that was applied.")
+    @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
     private String host = "";
 
     @Parameters(
             index = "1..*",
             paramLabel = "WORD",
-            description = "A command to run there, behind --; without one a terminal is opened.")
+            description = "A command to run, after --. Default: open a shell.")
     private final List<String> words = new ArrayList<>();
 
     @Mixin

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** The family of commands about what is recorded. */
 @Command(
         name = "state",
-        description = "See and mend what skep has recorded.",
+        description = "Inspect and modify the state.", footer = "  skep state list",
         subcommands = {
             StateListCommand.class,
             StateShowCommand.class,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** Lists what is kept of earlier states. */
 @Command(
         name = "generations",
-        description = "List the states that are kept, the newest last; recover -generation goes back to one.")
+        description = {"List the stored generations of the state, newest last.", "skep recover -generation returns to one."}, footer = "  skep state generations")
 public final class StateGenerationsCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Lists what is recorded, one address a line. */
-@Command(name = "list", description = "List the addresses of what is recorded, one a line.")
+@Command(name = "list", description = "List the resources in the state.", footer = {"  skep state list", "  skep state list host"})
 public final class StateListCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -23,7 +23,7 @@ public final class StateListCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "ADDRESS",
             description =
-                    "Only these: a kind, kind.name for all its instances, module.name for all in it, or one address.")
+                    "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
     private final List<String> wanted = new ArrayList<>();
 
     @Override

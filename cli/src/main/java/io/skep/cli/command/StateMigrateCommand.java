@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Moves the state from the folder {@code .skep} to the place that the topology names. */
 @Command(
         name = "migrate",
-        description = "Move the state from .skep to the place that the topology names in skep { state { ... } }.")
+        description = {"Move the local state to the configured backend.", "The backend is configured in skep { state { ... } }."}, footer = "  skep state migrate")
 public final class StateMigrateCommand implements Callable<Integer> {
 
     @Mixin

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Gives what is recorded another address. Nothing is done to the thing itself. */
-@Command(name = "mv", description = "Record something under another address, when the topology names it otherwise now.")
+@Command(name = "mv", description = "Move a resource to another address in the state.", footer = "  skep state mv service.web service.front")
 public final class StateMvCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -27,15 +27,15 @@ public final class StateMvCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "FROM",
-            description = "An address; kind.name for all its instances; module.name for all in it.")
+            description = "An address, kind.name for all its instances, or module.name for all its resources.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The new address; kind.name where all instances move.")
+    @Parameters(index = "1", paramLabel = "TO", description = "The new address; kind.name if all instances move.")
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String to;
 
-    @Option(names = "--dry-run", description = "Only say what would be moved.")
+    @Option(names = "--dry-run", description = "Only show what would be moved.")
     private boolean tried;
 
     @Override

@@ -14,8 +14,7 @@ import picocli.CommandLine.Spec;
 /** Prints the whole state as one JSON document. */
 @Command(
         name = "pull",
-        description = "Print the whole state as one JSON document, as state push reads it. Secrets are in it only as"
-                + " salted digests, and generated keys only encrypted.")
+        description = {"Print the state as a JSON document.", "skep state push reads this format. Sensitive values appear only as salted digests, and generated keys only encrypted."}, footer = "  skep state pull")
 public final class StatePullCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Puts a document that {@code state pull} printed in place of the state. */
-@Command(name = "push", description = "Replace the state by a document that state pull printed.")
+@Command(name = "push", description = "Replace the state with the output of state pull.", footer = "  skep state push state.json")
 public final class StatePushCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -33,7 +33,7 @@ public final class StatePushCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
     private String file;
 
-    @Option(names = "--force", description = "Also where it is another state's document or an older one.")
+    @Option(names = "--force", description = "Accept a document with another lineage or an older serial.")
     private boolean forced;
 
     @Override

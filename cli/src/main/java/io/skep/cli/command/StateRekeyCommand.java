@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 /** Writes everything kept of a state anew, with the key that is configured now. */
 @Command(
         name = "rekey",
-        description = "Write the state and its generations anew with the key that is configured now: after a key was"
-                + " replaced, or to encrypt a state for the first time.")
+        description = {"Encrypt the state again with the current key.", "Run it after changing the key, or after turning encryption on. Covers all generations."}, footer = "  skep state rekey")
 public final class StateRekeyCommand implements Callable<Integer> {
     @Mixin
     private final StoreOptions options = new StoreOptions();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Forgets what is recorded. Nothing is done to the thing itself. */
 @Command(
         name = "rm",
-        description = "Forget what is recorded of something; it stays as it is and is no longer looked after.")
+        description = "Remove a resource from the state without destroying it.", footer = "  skep state rm service.web")
 public final class StateRmCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -30,7 +30,7 @@ public final class StateRmCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "An address, or kind.name for all its instances.")
     private final List<String> typed = new ArrayList<>();
 
-    @Option(names = "--dry-run", description = "Only say what would be forgotten.")
+    @Option(names = "--dry-run", description = "Only show what would be removed.")
     private boolean tried;
 
     @Override

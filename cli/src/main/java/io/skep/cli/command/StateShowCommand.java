@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Shows everything recorded of one resource. */
-@Command(name = "show", description = "Show what is recorded of one resource.")
+@Command(name = "show", description = "Show one resource in the state.", footer = "  skep state show service.web")
 public final class StateShowCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

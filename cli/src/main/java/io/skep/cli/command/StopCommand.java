@@ -9,10 +9,7 @@ import picocli.CommandLine.Option;
 /** Turns hosts off. */
 @Command(
         name = "stop",
-        description = {
-            "Turn hosts off, after their tasks run elsewhere. They keep their disks, and apply starts them again.",
-            "Exit code 8: a service would lack tasks, or the managers their majority; nothing was done."
-        })
+        description = {"Drain hosts and power them off.", "The hosts keep their disks, and the next apply starts them again. Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."}, footer = {"  skep stop worker-1", "  skep stop -all"})
 public final class StopCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -20,10 +17,10 @@ public final class StopCommand implements Callable<Integer> {
     @Mixin
     private final PowerOptions power = new PowerOptions();
 
-    @Option(names = "--kill", description = "Cut their power, where they do not shut down (lab, qemu, virtualbox).")
+    @Option(names = "--kill", description = "Cut the power instead of shutting down (lab, qemu, virtualbox).")
     private boolean kill;
 
-    @Option(names = "--save", description = "Keep their memory too, to go on where they were (virtualbox).")
+    @Option(names = "--save", description = "Save the memory too, so that the hosts resume where they were (virtualbox).")
     private boolean save;
 
     @Override

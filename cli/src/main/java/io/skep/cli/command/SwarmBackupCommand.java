@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** Takes an encrypted backup of the swarm from one of its managers, which is away for some seconds meanwhile. */
 @Command(
         name = "backup",
-        description = "Take an encrypted backup of the swarm; one manager's engine stops for some seconds.")
+        description = {"Take an encrypted backup of the swarm.", "One manager's engine stops for a few seconds."}, footer = "  skep swarm backup -out=swarm.backup")
 public final class SwarmBackupCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -29,18 +29,18 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where to write it. Default: a new file in .skep/backups.")
+            description = "The file to write. Default: a new file in .skep/backups.")
     private @Nullable Path out;
 
     @Option(
             names = "--host",
             paramLabel = "NAME",
-            description = "Take it of this manager, given by name or address. Default: one that does not lead.")
+            description = "Back up this manager. Default: one that is not the leader.")
     private @Nullable String host;
 
     @Option(
             names = "--without-majority",
-            description = "Take it although no majority of managers is left meanwhile, as where there is only one.")
+            description = "Proceed even if the swarm loses quorum meanwhile, as it does with a single manager.")
     private boolean alone;
 
     @Override

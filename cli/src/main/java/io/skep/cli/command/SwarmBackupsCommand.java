@@ -23,13 +23,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Lists backups, each of which is decrypted and checked to its end. */
-@Command(name = "backups", description = "List backups and check each to its end.")
+@Command(name = "backups", description = "List backups and verify each one.", footer = "  skep swarm backups")
 public final class SwarmBackupsCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Backups. Default: those in .skep/backups.")
+    @Parameters(arity = "0..*", paramLabel = "FILE", description = "Backup files. Default: those in .skep/backups.")
     private final List<Path> files = new ArrayList<>();
 
     @Override

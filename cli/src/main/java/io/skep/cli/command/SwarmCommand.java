@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** The family of commands for a swarm that is lost or might be. */
 @Command(
         name = "swarm",
-        description = "Back the swarm up, restore it, unlock it, and go on when the majority of its managers is lost.",
+        description = "Back up, restore, unlock or recover the swarm.", footer = "  skep swarm backup",
         subcommands = {
             SwarmBackupCommand.class,
             SwarmBackupsCommand.class,

@@ -24,17 +24,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description =
-                "Go on with one manager when the majority of them is lost for good; without -disaster only say how.")
+                {"Continue with one manager after quorum is lost for good.", "Without -disaster, only shows what it would do."}, footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
 public final class SwarmRecoverCommand implements Callable<Integer> {
     private static final String AGAIN = " swarm recover -disaster";
 
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--disaster", description = "The other managers are lost for good and what only they knew may go.")
+    @Option(names = "--disaster", description = "Confirm that the other managers are lost for good, with any changes that only they had.")
     private boolean disaster;
 
-    @Option(names = "--auto-approve", description = "Do not ask; needs -disaster.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
     private boolean approved;
 
     @Override

@@ -24,27 +24,27 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Has a swarm go on from a backup on one host; apply then joins the others. */
-@Command(name = "restore", description = "Have the swarm go on from a backup, on a host that is in no swarm.")
+@Command(name = "restore", description = "Restore the swarm from a backup onto one host.", footer = "  skep swarm restore swarm.backup -host=manager-1 -disaster")
 public final class SwarmRestoreCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup file.")
     private @Nullable Path file;
 
     @Option(
             names = "--host",
             paramLabel = "NAME",
             required = true,
-            description = "The host that becomes the only manager; its engine runs and is in no swarm.")
+            description = "The host that becomes the only manager. Its engine must be running and in no swarm.")
     private @Nullable String host;
 
     @Option(
             names = "--disaster",
-            description = "The old swarm is lost; its nodes, if any are left, may not go on with it.")
+            description = "Confirm that the old swarm is lost, and that its remaining nodes must not continue it.")
     private boolean disaster;
 
-    @Option(names = "--auto-approve", description = "Do not ask; needs -disaster.")
+    @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")
     private boolean approved;
 
     @Override

@@ -25,8 +25,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "unlock",
         description =
-                "Unlock the managers of an autolocked swarm with the key in SKEP_UNLOCK_KEY; needed only when all of"
-                        + " them are locked.")
+                {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."}, footer = "  skep swarm unlock")
 public final class SwarmUnlockCommand implements Callable<Integer> {
     private static final String KEY = Autolock.VARIABLE;
 

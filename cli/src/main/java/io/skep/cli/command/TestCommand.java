@@ -23,10 +23,7 @@ import picocli.CommandLine.ParentCommand;
 /** Plays the topology's test files in a simulated world. Looks at no host, and changes neither state nor host. */
 @Command(
         name = "test",
-        description = {
-            "Play *.skeptest.hcl files: plan and apply in a simulated world, and check what they assert.",
-            "No host is touched, whichever drivers the topology names. Exit code 1: something failed."
-        })
+        description = {"Run *.skeptest.hcl files on a simulated fleet.", "No real host is touched, whichever drivers the topology names. Exits with 1 if a test fails."}, footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
 public final class TestCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -39,28 +36,28 @@ public final class TestCommand implements Callable<Integer> {
             names = "--test-directory",
             defaultValue = TestFiles.FOLDER,
             paramLabel = "DIR",
-            description = "Where test files are, beside the topology's folder itself. Default: tests.")
+            description = "A directory with test files, in addition to the topology's own. Default: tests.")
     private Path directory = Path.of(TestFiles.FOLDER);
 
     @Option(
             names = "--filter",
             paramLabel = "FILE",
-            description = "Play only this test file, such as tests/repair.skeptest.hcl. May be given more than once.")
+            description = "Run only this test file. Repeatable.")
     private final List<String> filters = new ArrayList<>();
 
-    @Option(names = "--verbose", description = "Show the plan of each run, or the state that it leaves.")
+    @Option(names = "--verbose", description = "Show the plan or the resulting state of each run.")
     private boolean verbose;
 
-    @Option(names = "--json", description = "Print one JSON object a line, for programs.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
 
     @Option(
             names = "--junit-xml",
             paramLabel = "FILE",
-            description = "Write what became of the runs to a file that build servers read, besides.")
+            description = "Also write the results to this file, as JUnit XML.")
     private @Nullable Path junit;
 
-    @Option(names = "--no-color", description = "Print no colours. NO_COLOR in the environment does the same.")
+    @Option(names = "--no-color", description = "Disable colored output. NO_COLOR in the environment does the same.")
     private boolean noColour;
 
     @Override

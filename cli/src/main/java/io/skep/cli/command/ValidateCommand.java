@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Checks the topology and its test files without looking at anything: not at the state, not at a host. */
-@Command(name = "validate", description = "Check the topology and its tests, without looking at the state or any host.")
+@Command(name = "validate", description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."}, footer = "  skep validate")
 public final class ValidateCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -38,13 +38,13 @@ public final class ValidateCommand implements Callable<Integer> {
             names = "--test-directory",
             defaultValue = TestFiles.FOLDER,
             paramLabel = "DIR",
-            description = "Where test files are, beside the topology's folder itself. Default: tests.")
+            description = "A directory with test files, in addition to the topology's own. Default: tests.")
     private Path tests = Path.of(TestFiles.FOLDER);
 
     @Option(names = "--no-tests", description = "Do not check test files.")
     private boolean noTests;
 
-    @Option(names = "--no-color", description = "Print no colours.")
+    @Option(names = "--no-color", description = "Disable colored output.")
     private boolean noColour;
 
     @Override

@@ -22,14 +22,14 @@ final class VariableOptions {
             names = "--var",
             paramLabel = "NAME=VALUE",
             converter = Typed.class,
-            description = "Give a variable a value. Text is taken as it is; other values are written as in a topology.")
+            description = "Set a variable. A string is taken literally; other types use the topology's syntax. Repeatable.")
     private final List<InTurn> typed = new ArrayList<>();
 
     @Option(
             names = "--var-file",
             paramLabel = "FILE",
             converter = Filed.class,
-            description = "Read values of variables from a file.")
+            description = "Read variables from a file. Repeatable.")
     private final List<InTurn> filed = new ArrayList<>();
 
     /** What was typed; files are found from the given folder. */

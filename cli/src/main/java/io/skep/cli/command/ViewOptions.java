@@ -13,10 +13,10 @@ final class ViewOptions {
         @Option(names = "--concise", description = "Show one line for each change.")
         private boolean concise;
 
-        @Option(names = "--tree", description = "Show one line for each change, below what it stands on.")
+        @Option(names = "--tree", description = "Show one line for each change, below the resource that it depends on.")
         private boolean tree;
 
-        @Option(names = "--summary", description = "Show how many of each kind, and what is destroyed.")
+        @Option(names = "--summary", description = "Show counts by kind, and what is destroyed.")
         private boolean summary;
     }
 

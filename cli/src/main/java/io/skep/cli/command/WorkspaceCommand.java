@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The family of commands about workspaces: several clusters from one topology. */
-@Command(name = "workspace", description = "Make several clusters from one topology, each with a state of its own.")
+@Command(name = "workspace", description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."}, footer = "  skep workspace new staging")
 public final class WorkspaceCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -27,22 +27,22 @@ public final class WorkspaceCommand implements Callable<Integer> {
         return ExitCode.FAILED.number();
     }
 
-    @Command(name = "show", description = "Print the name of the workspace in use.")
+    @Command(name = "show", description = "Show the name of the current workspace.", footer = "  skep workspace show")
     int show() {
         say(current().name());
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "list", description = "List the workspaces; a star marks the one in use.")
+    @Command(name = "list", description = "List the workspaces; a star marks the current one.", footer = "  skep workspace list")
     int list(@Mixin VariableOptions variables) {
         Workspace current = current();
         workspaces(variables).names().forEach(name -> say((name.equals(current.name()) ? "* " : "  ") + name));
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "new", description = "Make a workspace and use it from now on.")
+    @Command(name = "new", description = "Create a workspace and switch to it.", footer = "  skep workspace new staging")
     int make(
-            @Parameters(paramLabel = "NAME", description = "Its name.") String name, @Mixin VariableOptions variables) {
+            @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name, @Mixin VariableOptions variables) {
         Workspace made = named(name);
         Workspaces workspaces = workspaces(variables);
         if (workspaces.exists(made)) {
@@ -52,10 +52,10 @@ public final class WorkspaceCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "select", description = "Use another workspace from now on.")
+    @Command(name = "select", description = "Switch to another workspace.", footer = "  skep workspace select staging")
     int select(
-            @Parameters(paramLabel = "NAME", description = "Its name.") String name,
-            @Option(names = "--or-create", description = "Make it where it is not there.") boolean orCreate,
+            @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
+            @Option(names = "--or-create", description = "Create the workspace if it does not exist.") boolean orCreate,
             @Mixin VariableOptions variables) {
         Workspace wanted = named(name);
         Workspaces workspaces = wanted.isDefault() ? Workspaces.local(Skep.of(spec)) : workspaces(variables);
@@ -66,9 +66,9 @@ public final class WorkspaceCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "delete", description = "Delete an empty workspace and its state.")
+    @Command(name = "delete", description = "Delete an empty workspace and its state.", footer = "  skep workspace delete staging")
     int delete(
-            @Parameters(paramLabel = "NAME", description = "Its name.") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(
                             names = "--force",
                             description = "Delete it even if it has resources. They keep running, unmanaged.")
