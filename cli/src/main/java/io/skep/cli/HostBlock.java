@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class HostBlock implements BlockType {
     private static final Attribute NAME =
-            Attribute.optional("name", new Type.Text(), "The host's name; else its key in for_each, else its label.");
+            Attribute.optional("name", new Type.Text(), "The host's name. Default: its for_each key, or the block's label.");
 
     private final boolean simulated;
     private final Schema schema = Schema.of(NAME)

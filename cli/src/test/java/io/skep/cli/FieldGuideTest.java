@@ -16,17 +16,15 @@ import org.junit.jupiter.api.Test;
 class FieldGuideTest {
 
     private static final String HEAD = """
-            # Every field of a topology
+            # Field reference
 
-            `skep explain BLOCK` tells the same on the command line. Settings of drivers are told by [their own guides](README.md#where-hosts-come-from), or by
+            Generated from the schema that `skep explain BLOCK` prints. For the settings of a driver, see [its page](drivers.md) or run
             `skep explain host.driver.NAME`.
 
-            - *Default*: what a field is when it is left out. Where nothing stands, skep does not look after it.
-            - *API*: the oldest version of the Engine API that knows the field. An older engine is refused before anything is sent to it.
-            - *Changed*: whether another value is set in place, or makes the thing anew.
-            - *Shared* maps may have entries of others, which stay.
-
-            Made from the code (`FieldGuideTest`, `-Dskep.docs=write`).
+            - *Default* is the value when the field is omitted. If there is none, skep leaves an omitted field unmanaged.
+            - *API* is the oldest Engine API version that supports the field. skep refuses to send it to an older engine.
+            - *Change* says whether a new value updates the resource in place or replaces it.
+            - A *shared* map may hold entries that skep did not set; it leaves them alone.
             """;
 
     @Test
@@ -37,7 +35,7 @@ class FieldGuideTest {
             Files.writeString(guide, told);
         }
         assertThat(Files.readString(guide))
-                .as("docs/fields.md; write it anew with -Dskep.docs=write")
+                .as("docs/fields.md; regenerate it with -Dskep.docs=write")
                 .isEqualTo(told);
     }
 
@@ -48,7 +46,7 @@ class FieldGuideTest {
                 case "host" -> host(text, block.schema());
                 case "engine" ->
                     text.append(
-                            "\n## engine\n\nA profile, for hosts to refer to: what a host's `engine` may have, but for `profile`.\n");
+                            "\n## engine\n\nA profile that hosts can refer to. It takes the fields of a host's `engine` block, except `profile`.\n");
                 default -> table(text, block.name(), Field.of(block.schema()));
             }
         }
@@ -67,7 +65,7 @@ class FieldGuideTest {
 
     private static void table(StringBuilder text, String heading, List<Field> fields) {
         text.append("\n## ").append(heading);
-        text.append("\n\n| field | holds | default | API | changed | meaning |\n|---|---|---|---|---|---|\n");
+        text.append("\n\n| field | type | default | API | change | description |\n|---|---|---|---|---|---|\n");
         for (Field field : fields) {
             String otherwise = field.otherwise().isEmpty() || field.otherwise().equals("required")
                     ? field.otherwise()
@@ -78,7 +76,7 @@ class FieldGuideTest {
                             field.holds(),
                             otherwise,
                             field.since().orElse(""),
-                            field.replaces() ? "made anew" : "in place",
+                            field.replaces() ? "replaces" : "in place",
                             field.meaning()))
                     .append(" |\n");
         }

@@ -38,22 +38,22 @@ public record CloudMachine(
     /** The settings that every such driver has. */
     public static List<Attribute> attributes() {
         return List.of(
-                Attribute.optional("image", new Type.Text(), "A cloud image's file or URL; Debian 13's unless written.")
+                Attribute.optional("image", new Type.Text(), "File or URL of a cloud image. Default: Debian 13.")
                         .replacing(),
                 Attribute.optional(
                         "checksum",
                         new Type.Text(),
                         "The image's SHA-256 or SHA-512, or the URL or file of a list such as SHA512SUMS."),
-                Attribute.defaulted("cpus", new Type.Number(true), Values.number(1), "How many processors it has."),
-                Attribute.defaulted("memory", new Type.Size(), Values.number(MEMORY), "Its memory."),
-                Attribute.defaulted("disk", new Type.Size(), Values.number(DISK), "The size of its disk.")
+                Attribute.defaulted("cpus", new Type.Number(true), Values.number(1), "Number of CPUs."),
+                Attribute.defaulted("memory", new Type.Size(), Values.number(MEMORY), "Amount of memory."),
+                Attribute.defaulted("disk", new Type.Size(), Values.number(DISK), "Size of the disk.")
                         .replacing(),
                 Attribute.optional(
                                 "subnet",
                                 new Type.Text(),
                                 "Subnet of the topology's hosts, the same for all; " + SUBNET + " unless written.")
                         .replacing(),
-                Attribute.optional("address", new Type.Text(), "Fixed address in that subnet.")
+                Attribute.optional("address", new Type.Text(), "A fixed address in the subnet.")
                         .replacing(),
                 Attribute.optional(
                                 "publish_ports",

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 record HostSpec(String driver, String name, Entries settings) {
 
     static final Schema SCHEMA = Schema.of(
-            Attribute.required("driver", new Type.Text(), "The driver that makes, finds and destroys the host.")
+            Attribute.required("driver", new Type.Text(), "The driver that creates, finds and destroys the host.")
                     .replacing(),
             Attribute.required("name", new Type.Text(), "The host's name.").replacing(),
-            Attribute.optional("settings", anything(), "The driver's settings that make it this very machine.")
+            Attribute.optional("settings", anything(), "The driver settings that define the machine.")
                     .replacing(),
-            Attribute.optional("access", anything(), "The driver's settings that say how it is reached."),
+            Attribute.optional("access", anything(), "The driver settings that define how to connect to it."),
             Attribute.defaulted(
-                    "ready", new Type.Bool(), Values.bool(true), "Whether it runs, is complete and recorded."));
+                    "ready", new Type.Bool(), Values.bool(true), "Whether the host is running, fully created and in the state."));
 
     private static Type anything() {
         return new Type.MapOf(new Type.Anything(), false);

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Tells what may be written in a topology. Reads none and looks at no host. */
+/** Describes the blocks and fields of a topology. Reads no topology and contacts no host. */
 @Command(
         name = "explain",
         description =
@@ -46,7 +46,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private String names(List<BlockType> blocks) {
         List<String> names = blocks.stream().map(BlockType::name).toList();
-        return "Blocks of a topology: " + String.join(", ", names) + "\nTo see one: " + skep.typed() + " explain "
+        return "Blocks of a topology: " + String.join(", ", names) + "\nFor details, run: " + skep.typed() + " explain "
                 + names.getFirst();
     }
 
@@ -101,6 +101,6 @@ public final class ExplainCommand implements Callable<Integer> {
                 + ClosestWord.to(word, known)
                         .map(near -> " Did you mean \"" + near + "\"?")
                         .orElse("")
-                + " There are: " + String.join(", ", known));
+                + " Valid names: " + String.join(", ", known));
     }
 }

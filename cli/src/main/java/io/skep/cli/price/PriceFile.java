@@ -121,8 +121,8 @@ public final class PriceFile {
         List<Attribute> all = new ArrayList<>(driver.attributes().stream()
                 .map(each -> Attribute.optional(each.name(), each.type(), each.meaning()))
                 .toList());
-        all.add(Attribute.optional(HOUR, new Type.Number(false), "What it costs an hour."));
-        all.add(Attribute.optional(MONTH, new Type.Number(false), "What it costs a month."));
+        all.add(Attribute.optional(HOUR, new Type.Number(false), "The price per hour."));
+        all.add(Attribute.optional(MONTH, new Type.Number(false), "The price per month."));
         return new Schema(all, List.of());
     }
 

@@ -15,7 +15,7 @@ public record FieldsText(String path, String typed) {
 
     /** A line for each attribute and each inner block, without a line feed at its end. */
     public String of(Schema schema) {
-        Columns columns = new Columns("FIELD", "HOLDS", "DEFAULT", "MEANING");
+        Columns columns = new Columns("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
         for (Attribute each : schema.attributes()) {
             Field field = Field.of(each.name(), each);
             columns.row(field.path(), field.holds(), field.otherwise(), meaning(field));
@@ -28,7 +28,7 @@ public record FieldsText(String path, String typed) {
                     typed + " explain " + path + "." + each.name());
         }
         return columns.isEmpty()
-                ? "Nothing is written in " + path + "."
+                ? path + " has no fields."
                 : columns.text().stripTrailing();
     }
 
@@ -39,16 +39,16 @@ public record FieldsText(String path, String typed) {
                 new StringBuilder(path).append(": ").append(field.holds()).append('\n');
         text.append(meaning(field)).append('\n');
         if (!field.otherwise().isEmpty()) {
-            text.append(attribute.required() ? "It must be written." : "Default: " + field.otherwise())
+            text.append(attribute.required() ? "Required." : "Default: " + field.otherwise())
                     .append('\n');
         }
-        return text.append(field.replaces() ? "Another value makes the thing anew." : "Another value is set in place.")
+        return text.append(field.replaces() ? "Changing it replaces the resource." : "Changing it updates the resource in place.")
                 .toString();
     }
 
     /** The labels that a block may bear. */
     public String labels(Nested block) {
-        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nTo see one: " + typed
+        return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: " + typed
                 + " explain " + path + "." + block.labelled().names().getFirst();
     }
 

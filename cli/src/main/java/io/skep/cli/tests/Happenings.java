@@ -27,7 +27,7 @@ final class Happenings {
             hosts("reboot", "Hosts that start again: away for half a minute."),
             hosts("cut", "Hosts that are not reached until the run ends."),
             hosts("fill_disk", "Hosts whose disk is full until the run ends."),
-            Attribute.optional("pass", new Type.Duration(), "How much time passes."),
+            Attribute.optional("pass", new Type.Duration(), "How far to advance the simulated clock."),
             FAULTS);
 
     private final Block block;

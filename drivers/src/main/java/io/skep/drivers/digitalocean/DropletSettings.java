@@ -38,29 +38,29 @@ record DropletSettings(Entries written) {
                     required("region", new Type.Text(), "Region, such as fra1.").replacing(),
                     defaulted("size", new Type.Text(), Values.text(USUAL_SIZE), "Size of the Droplet.")
                             .replacing(),
-                    defaulted("image", new Type.Text(), Values.text(USUAL_IMAGE), "Slug or id of the image.")
+                    defaulted("image", new Type.Text(), Values.text(USUAL_IMAGE), "The image's slug or ID.")
                             .replacing(),
-                    optional("vpc", new Type.Text(), "Id of its private network. Default: the region's own.")
+                    optional("vpc", new Type.Text(), "The VPC's ID. Default: the region's default VPC.")
                             .replacing(),
                     defaulted(
                                     "user",
                                     new Type.Text(),
                                     Values.text(USUAL_USER),
-                                    "Who logs in; made where there is none such.")
+                                    "The SSH user; created if the image lacks it.")
                             .replacing(),
-                    optional("ipv6", new Type.Bool(), "Whether it has an IPv6 address too.")
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
                             .replacing(),
-                    optional("backups", new Type.Bool(), "Whether DigitalOcean makes backups of it.")
+                    optional("backups", new Type.Bool(), "Whether to enable DigitalOcean's backups.")
                             .replacing(),
                     optional("monitoring", new Type.Bool(), "Whether DigitalOcean's agent is installed.")
                             .replacing(),
                     optional(
                             "user_data",
                             new Type.Text(),
-                            "A cloud-config or script for its first start, besides skep's own."),
-                    optional("tags", TEXTS, "Tags, besides skep's own.").replacing(),
-                    required("ssh_from", TEXTS, "Addresses from which one may log in, such as [\"198.51.100.7/32\"]."),
-                    optional("open_ports", TEXTS, "Ports open to everybody: \"443\", \"53/udp\", \"30000-30100\"."))
+                            "A cloud-config or script for the first boot, in addition to skep's own."),
+                    optional("tags", TEXTS, "Tags, in addition to skep's own.").replacing(),
+                    required("ssh_from", TEXTS, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                    optional("open_ports", TEXTS, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."))
             .withAliases("digitalocean-", FLAGS);
 
     /**

@@ -25,16 +25,16 @@ final class AccessSchema {
     static Schema host() {
         List<Attribute> attributes = new ArrayList<>(List.of(
                 Attribute.required(
-                                "address", new Type.Text(), "Name or IP address, or with ssh_config its alias there.")
+                                "address", new Type.Text(), "Name or IP address, or an alias in ssh_config.")
                         .replacing(),
-                optional("port", new Type.Number(true), "TCP port of its SSH server; 22 where nothing says another."),
-                optional("user", new Type.Text(), "Whom to log in as; root or a sudoer. Default: root.")));
+                optional("port", new Type.Number(true), "The SSH port. Default: 22."),
+                optional("user", new Type.Text(), "The SSH user: root, or a user who may run sudo. Default: root.")));
         attributes.addAll(keys());
         attributes.addAll(List.of(
                 optional(
                         "sudo_password",
                         new Type.Text(),
-                        "What sudo is told where it asks for a password; a sensitive variable."),
+                        "The password for sudo, if it asks for one. Must be sensitive."),
                 optional(
                         "legacy_algorithms",
                         new Type.Bool(),
@@ -42,7 +42,7 @@ final class AccessSchema {
                 optional(
                         "ssh_config",
                         new Type.Text(),
-                        "A file such as ~/.ssh/config that tells what is not written here.")));
+                        "An OpenSSH configuration, such as ~/.ssh/config, for the settings that are not given here.")));
         return new Schema(attributes, List.of())
                 .withBlock("jump", false, true, jump())
                 .withAliases("generic-", FLAGS);
@@ -50,10 +50,10 @@ final class AccessSchema {
 
     private static Schema jump() {
         List<Attribute> attributes = new ArrayList<>(List.of(
-                optional("host", new Type.Reference("host"), "Another host of the topology, reached in its own way."),
-                optional("address", new Type.Text(), "Name or IP address, as the jump before it knows it."),
-                Attribute.defaulted("port", new Type.Number(true), Values.number(22), "TCP port of its SSH server."),
-                optional("user", new Type.Text(), "Whom to log in as; the host's user where it is not written.")));
+                optional("host", new Type.Reference("host"), "A host of the topology to use as the jump host."),
+                optional("address", new Type.Text(), "Name or IP address, as resolved by the previous jump host."),
+                Attribute.defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
+                optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user.")));
         attributes.addAll(keys());
         attributes.add(
                 optional("legacy_algorithms", new Type.Bool(), "Whether SHA-1 and CBC are allowed. Default: false."));
@@ -71,18 +71,18 @@ final class AccessSchema {
                         "identities_only",
                         new Type.Bool(),
                         "Whether the agent's other keys are withheld when key is set. Default: true, or false with ssh_config."),
-                optional("passphrase", new Type.Text(), "Passphrase of the key file; a sensitive variable."),
-                optional("certificate", new Type.Text(), "OpenSSH certificate of the key, id_ed25519-cert.pub."),
+                optional("passphrase", new Type.Text(), "Passphrase of the key file. Must be sensitive."),
+                optional("certificate", new Type.Text(), "The key's OpenSSH certificate, such as id_ed25519-cert.pub."),
                 optional("agent", new Type.Text(), "Socket of the SSH agent. Default: SSH_AUTH_SOCK."),
                 optional(
                         "password",
                         new Type.Text(),
-                        "The user's password, where keys are not taken; a sensitive variable."),
-                optional("host_key", new Type.Text(), "Its public host key, as a line ssh-ed25519 AAAA..."),
-                optional("host_fingerprint", new Type.Text(), "Fingerprint of its host key, SHA256:..."),
+                        "The user's password, for hosts that do not accept keys. Must be sensitive."),
+                optional("host_key", new Type.Text(), "The public host key, such as ssh-ed25519 AAAA..."),
+                optional("host_fingerprint", new Type.Text(), "The host key's fingerprint, such as SHA256:..."),
                 optional(
                         "known_hosts",
                         new Type.Text(),
-                        "File that lists its host key; ~/.ssh/known_hosts where nothing is said about the key."));
+                        "A file that lists the host key. Default: ~/.ssh/known_hosts, unless host_key or host_fingerprint is set."));
     }
 }

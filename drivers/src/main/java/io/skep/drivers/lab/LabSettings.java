@@ -48,41 +48,41 @@ record LabSettings(
                             "system",
                             new Type.OneOf(List.of(BOOKWORM, TRIXIE)),
                             Values.text(BOOKWORM),
-                            "The system it runs.")
+                            "The operating system.")
                     .replacing(),
             Attribute.optional(
                             "with_engine",
                             new Type.Bool(),
-                            "Whether the system's own Docker Engine is on it from the start, as on some cloud images.")
+                            "Whether the distribution's Docker Engine is preinstalled, as on some cloud images.")
                     .replacing(),
             Attribute.defaulted(
                             "kernel",
                             new Type.OneOf(Kernel.words()),
                             Values.text(Kernel.SHARED.word()),
-                            "Whose kernel it runs on: the machine's, or one of its own (user-mode Linux).")
+                            "Whether the host shares this machine's kernel, or boots its own (user-mode Linux).")
                     .replacing(),
-            Attribute.optional("memory", new Type.Size(), "Limit of its memory; 512m where its kernel is its own.")
+            Attribute.optional("memory", new Type.Size(), "Memory limit. Default with its own kernel: 512m.")
                     .replacing(),
-            Attribute.optional("cpus", new Type.Number(false), "Limit of its processors, such as 1.5.")
+            Attribute.optional("cpus", new Type.Number(false), "CPU limit, such as 1.5.")
                     .replacing(),
             Attribute.optional(
                             "disk",
                             new Type.Size(),
-                            "Size of its /var/lib/docker, which is then kept in memory; a disk where its kernel is its own.")
+                            "Size of /var/lib/docker: a tmpfs, or a disk if the host has its own kernel.")
                     .replacing(),
             Attribute.optional(
                             "publish_ports",
                             new Type.ListOf(new Type.Text(), false),
-                            "Ports of the host published on the engine's machine, such as \"8080:80\".")
+                            "Ports to publish on the machine that runs the containers, such as \"8080:80\".")
                     .replacing(),
             Attribute.optional("subnet", new Type.Text(), "Subnet of the topology's network; the same for all hosts.")
                     .replacing(),
-            Attribute.optional("address", new Type.Text(), "Fixed address in that subnet.")
+            Attribute.optional("address", new Type.Text(), "A fixed address in the subnet.")
                     .replacing(),
             Attribute.optional(
                     "from",
                     new Type.OneOf(List.of("packages", "image")),
-                    "How the host image is made: from Debian packages (needs root), or from the image debian:SUITE."));
+                    "How the host image is built: from Debian packages (needs root), or from the image debian:SUITE."));
 
     static LabSettings of(Entries settings) {
         return new LabSettings(

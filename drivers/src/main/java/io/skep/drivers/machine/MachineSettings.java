@@ -23,12 +23,12 @@ record MachineSettings(Entries written) {
     private static final String OPTIONS = "options";
 
     static final Schema SCHEMA = Schema.of(
-            required(PLUGIN, new Type.Text(), "Name of the plugin: linode for docker-machine-driver-linode.")
+            required(PLUGIN, new Type.Text(), "The plugin's name, such as linode for docker-machine-driver-linode.")
                     .replacing(),
             optional(
                             OPTIONS,
                             new Type.MapOf(new Type.Anything(), false),
-                            "Its options, as docker-machine create knows them: { linode-region = \"eu-west\" }.")
+                            "The plugin's docker-machine create flags, such as { linode-region = \"eu-west\" }.")
                     .replacing());
 
     /** What Docker Machine tells every plugin besides its own flags; some look for these. */

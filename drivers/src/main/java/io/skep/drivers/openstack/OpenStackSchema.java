@@ -47,35 +47,35 @@ final class OpenStackSchema {
                 Attribute.required(
                                 "image",
                                 new Type.Text(),
-                                "Id or name of the image, or a pattern such as \"debian-13*\", of which the newest is taken.")
+                                "The image's ID, name, or a pattern such as \"debian-13*\" that selects the newest match.")
                         .replacing(),
-                optional("flavor", new Type.Text(), "Id or name of the flavor. Default: the smallest that fits.")
+                optional("flavor", new Type.Text(), "The flavor's ID or name. Default: the smallest that satisfies cpus and memory.")
                         .replacing(),
-                optional("cpus", new Type.Number(true), "Least number of processors, where no flavor is written.")
+                optional("cpus", new Type.Number(true), "Minimum number of CPUs, if flavor is not set.")
                         .replacing(),
-                optional("memory", new Type.Size(), "Least memory, where no flavor is written.")
+                optional("memory", new Type.Size(), "Minimum memory, if flavor is not set.")
                         .replacing(),
                 optional("disk_size", new Type.Size(), "Size of a volume to boot from. Default: the flavor's own disk.")
                         .replacing(),
                 optional(
                                 "config_drive",
                                 new Type.Bool(),
-                                "Whether cloud-init reads from a drive, not from the network.")
+                                "Whether cloud-init reads a config drive instead of the metadata service.")
                         .replacing(),
                 defaulted(
                                 "user",
                                 new Type.Text(),
                                 Values.text(USUAL_USER),
-                                "Who logs in; made where there is none such.")
+                                "The SSH user; created if the image lacks it.")
                         .replacing(),
                 optional(
                         "user_data",
                         new Type.Text(),
-                        "A cloud-config or script for its first start, besides skep's own."),
+                        "A cloud-config or script for the first boot, in addition to skep's own."),
                 optional(
                         "metadata",
                         new Type.MapOf(new Type.Text(), true),
-                        "Metadata of the server, besides skep's own."));
+                        "Server metadata, in addition to skep's own."));
     }
 
     private static List<Attribute> place() {
@@ -84,22 +84,22 @@ final class OpenStackSchema {
                         .replacing(),
                 optional("region", new Type.Text(), "Region. Default: OS_REGION_NAME, or the only one.")
                         .replacing(),
-                optional("zone", new Type.Text(), "Availability zone. Default: the cloud's choice.")
+                optional("zone", new Type.Text(), "Availability zone. Default: chosen by the cloud.")
                         .replacing(),
-                optional("network", new Type.Text(), "Id or name of its network. Default: the project's only one.")
+                optional("network", new Type.Text(), "The network's ID or name. Default: the project's only network.")
                         .replacing(),
                 optional(
                                 "floating_pool",
                                 new Type.Text(),
-                                "Id or name of the network that floating addresses are taken from. Default: no such address.")
+                                "ID or name of the network to allocate a floating IP from. Default: no floating IP.")
                         .replacing());
     }
 
     private static List<Attribute> access() {
         Type texts = new Type.ListOf(new Type.Text(), false);
         return List.of(
-                optional("ssh_from", texts, "Addresses from which one may log in, such as [\"198.51.100.7/32\"]."),
-                optional("open_ports", texts, "Ports open to everybody: \"443\", \"53/udp\", \"30000-30100\"."),
-                optional("security_groups", texts, "Ids or names of groups that are there, besides skep's own."));
+                optional("ssh_from", texts, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
+                optional("open_ports", texts, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
+                optional("security_groups", texts, "IDs or names of existing security groups, in addition to skep's own."));
     }
 }

@@ -26,13 +26,13 @@ record QemuSettings(CloudMachine machine, Optional<String> bridge, boolean kvm) 
                     Attribute.optional(
                                     "bridge",
                                     new Type.Text(),
-                                    "A bridge, such as br0, by which this machine reaches the hosts' own addresses.")
+                                    "A bridge, such as br0, through which this machine reaches the hosts directly.")
                             .replacing(),
                     Attribute.defaulted(
                             KVM,
                             new Type.Bool(),
                             Values.bool(true),
-                            "Whether KVM is used where it is there; false: QEMU imitates the processor."))
+                            "Whether to use KVM if it is available; false makes QEMU emulate the CPU."))
             .withAttributes(CloudMachine.attributes());
 
     static QemuSettings of(Entries settings) {

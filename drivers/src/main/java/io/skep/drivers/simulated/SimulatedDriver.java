@@ -41,14 +41,13 @@ public final class SimulatedDriver implements Driver, Powered {
     private static final Set<String> RATES =
             Set.of("conflict", "cut", "disk", "fail", "gone", "late", "leader", "lose", "reboot", "seed", "skew");
     private static final Schema SETTINGS = Schema.of(
-            Attribute.optional("image", new Type.Text(), "The system on it: debian-12, debian-13, ubuntu-24.04.")
+            Attribute.optional("image", new Type.Text(), "The operating system: debian-12, debian-13 or ubuntu-24.04.")
                     .replacing(),
-            Attribute.optional("boot", new Type.Duration(), "How long until it answers; at once by default."),
+            Attribute.optional("boot", new Type.Duration(), "How long the host takes to boot. Default: 0s."),
             Attribute.optional(
                     "faults",
                     new Type.MapOf(new Type.Number(false), false),
-                    "What goes wrong there, each with its rate from 0 to 1: fail, lose, late, cut, disk, reboot,"
-                            + " gone, skew, conflict, leader; and the seed that decides when."));
+                    "Faults to inject, each with a rate from 0 to 1: fail, lose, late, cut, disk, reboot, gone, skew, conflict, leader; and their seed."));
 
     @Override
     public String name() {

@@ -30,17 +30,17 @@ record VirtualBoxSettings(CloudMachine machine, Optional<String> adapter, Sorted
                     Attribute.optional(
                                     "host_only",
                                     new Type.Bool(),
-                                    "Whether this machine reaches the hosts' own addresses, in a network that skep chooses.")
+                                    "Whether this machine reaches the hosts directly, through a host-only network that skep chooses.")
                             .replacing(),
                     Attribute.optional(
                                     "adapter",
                                     new Type.Text(),
-                                    "A host-only interface, such as vboxnet0, by which this machine reaches the hosts' own addresses.")
+                                    "A host-only interface, such as vboxnet0, through which this machine reaches the hosts directly.")
                             .replacing(),
                     Attribute.optional(
                                     "folders",
                                     new Type.MapOf(new Type.Text(), false),
-                                    "Folders of this machine by where they are in the host.")
+                                    "Shared directories: each path in the host maps to a directory on this machine.")
                             .replacing())
             .withAttributes(CloudMachine.attributes())
             .withAliases("virtualbox-", FLAGS);

@@ -14,11 +14,11 @@ public final class ArchiveBlock implements BlockType {
     /** The file, and how it is made: the only things one may write, and all that compares. */
     static final Schema SCHEMA = Schema.of(
             Attribute.required(
-                    "file", new Type.Text(), "The image archive; a relative path starts at the topology's folder."),
+                    "file", new Type.Text(), "The image archive, relative to the topology's directory."),
             Attribute.optional(
                     "build",
                     new Type.ListOf(new Type.Text(), true),
-                    "The program, run in the topology's folder, that makes the file when it is missing."));
+                    "A command that creates the file if it is missing. Runs in the topology's directory."));
 
     @Override
     public String name() {

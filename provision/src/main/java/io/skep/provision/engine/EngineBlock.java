@@ -23,90 +23,90 @@ public final class EngineBlock implements BlockType {
     private static final Type TEXT_MAP = new Type.MapOf(new Type.Text(), false);
 
     private static final Schema PROXY = Schema.of(
-            optional("http", new Type.Text(), "The proxy for http, as HTTP_PROXY."),
-            optional("https", new Type.Text(), "The proxy for https, as HTTPS_PROXY."),
+            optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
+            optional("https", new Type.Text(), "The engine's HTTPS_PROXY."),
             optional(
                     "no_proxy",
                     SORTED_TEXTS,
-                    "Names and addresses that are reached without a proxy, as NO_PROXY: the host and private networks where left out."));
+                    "The engine's NO_PROXY. Default: the host itself and private networks."));
 
     private static final Schema TLS = Schema.of(
             optional(
                     EngineSpec.LISTEN,
                     new Type.Text(),
-                    "The address, and port where it is not 2376, on which clients with a certificate are let in."),
+                    "The address on which the engine accepts TLS clients, with a port if it is not 2376."),
             optional(
                     EngineSpec.SANS,
                     SORTED_TEXTS,
-                    "Names and addresses in the certificate besides those that the host has."),
+                    "Subject alternative names, in addition to the host's own names and addresses."),
             optional(
                     EngineSpec.KEY_TYPE,
                     new Type.OneOf(List.of("ec", "rsa")),
-                    "The kind of the engine's key: \"ec\" where left out."),
+                    "The type of the engine's key. Default: \"ec\"."),
             optional(
                     EngineSpec.VALID,
                     new Type.Duration(),
-                    "How long the next certificate is valid: \"8760h\" where left out."),
+                    "The validity of the next certificate. Default: \"8760h\"."),
             optional(
                     EngineSpec.PEER,
                     new Type.Bool(),
-                    "Whether the certificate also lets the host in at other engines: false where left out."));
+                    "Whether the certificate is also a client certificate for other engines. Default: false."));
 
     /** What a profile may have, and an engine's spec apart from what skep itself adds to it. */
     static final Schema SETTINGS = Schema.of(
                     optional(
                             "version",
                             new Type.Text(),
-                            "The version, the beginning of one (\"20.10\" is any 20.10.x) or a range (\"~> 28.5\"); kept from being upgraded."),
+                            "A version, a prefix (\"20.10\" matches 20.10.x) or a range (\"~> 28.5\"). The packages are held at that version."),
                     optional(
                             EngineSource.ATTRIBUTE,
                             new Type.OneOf(EngineSource.words()),
-                            "Where it is installed from: \"distribution\" where left out."),
+                            "Where the engine is installed from. Default: \"distribution\"."),
                     optional(
                             EngineSpec.ON_FAILURE,
                             new Type.OneOf(List.of("stop", EngineSpec.ROLLBACK)),
-                            "What is done where an engine of another version does not work: \"rollback\" installs the one before."),
+                            "What to do if a new version does not work: \"rollback\" reinstalls the previous one."),
                     optional(
                             EngineSpec.ON_DESTROY,
                             new Type.OneOf(List.of("keep", EngineSpec.UNINSTALL)),
-                            "What becomes of its programs when it is let go on a host that stays: \"keep\" where left out."),
+                            "Whether to uninstall the engine when it is removed from a host that stays. Default: \"keep\"."),
                     optional(
                             EngineSpec.PATCH_LEVEL,
                             new Type.Text(),
-                            "Another value, such as today's date: the system's other packages are upgraded."),
+                            "Change this value, for example to today's date, to upgrade the system's other packages."),
                     optional(
                             EngineSpec.REBOOT,
                             new Type.OneOf(List.of("needed", "always", "never")),
-                            "When the host starts anew after that: \"needed\" where left out."),
-                    optional("storage_driver", new Type.Text(), "The storage driver: \"overlay2\"."),
-                    optional("storage_opts", TEXTS, "Options of the storage driver, \"name=value\"."),
-                    optional("data_root", new Type.Text(), "The folder of images, containers and volumes."),
+                            "Whether to reboot after those upgrades. Default: \"needed\"."),
+                    optional("storage_driver", new Type.Text(), "The storage driver, such as \"overlay2\"."),
+                    optional("storage_opts", TEXTS, "Options of the storage driver, each \"name=value\"."),
+                    optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
                     optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
                     optional("registry_mirrors", TEXTS, "Mirrors of Docker Hub, in the order in which they are tried."),
-                    optional("insecure_registries", SORTED_TEXTS, "Registries that need no valid certificate."),
-                    optional("log_driver", new Type.Text(), "Where containers log to when they do not say."),
+                    optional("insecure_registries", SORTED_TEXTS, "Registries that may use HTTP or an untrusted certificate."),
+                    optional("log_driver", new Type.Text(), "The default log driver for containers."),
                     optional("log_opts", TEXT_MAP, "Options of the log driver."),
                     optional("environment", TEXT_MAP, "Environment variables of the engine."),
                     optional(
                             "options",
                             new Type.MapOf(new Type.Anything(), false),
-                            "Anything else of daemon.json, under its own names."),
+                            "Any other daemon.json settings, under their own names."),
                     optional(
                             Hardening.ATTRIBUTE,
                             new Type.OneOf(List.of(Hardening.CIS)),
-                            "\"cis\": what the CIS Docker Benchmark asks and a swarm goes on with; options that are written count."),
+                            "\"cis\" applies the CIS Docker Benchmark settings that are compatible with a swarm. Explicit options take precedence."),
                     optional(
                             "preload",
                             SORTED_TEXTS,
-                            "Image archives that are loaded; relative paths start at the topology's folder."),
+                            "Image archives to load, relative to the topology's directory."),
                     optional(
                             EngineSpec.USERS,
                             SORTED_TEXTS,
-                            "Users of the host who may use docker without sudo: they can do there what root can."),
+                            "Users to add to the docker group. This gives them root access to the host."),
                     optional(
                             Rootless.ATTRIBUTE,
                             new Type.Text(),
-                            "The user of the host as whom it runs: root where left out. Not in a swarm."))
+                            "Run the engine in rootless mode as this user. Not possible in a swarm."))
             .withBlock(EngineSource.REPOSITORY, false, false, EngineSource.REPOSITORY_SCHEMA)
             .withBlock(EngineSource.ARCHIVE.word(), false, false, EngineSource.FILE_SCHEMA)
             .withBlock(EngineSource.BUNDLE.word(), false, false, EngineSource.BUNDLE_SCHEMA)
@@ -115,10 +115,10 @@ public final class EngineBlock implements BlockType {
             .withBlock(EngineSpec.TLS, false, false, TLS);
 
     private static final Attribute PROFILE = optional(
-            EngineSpec.PROFILE, new Type.Anything(), "A profile, engine.NAME, for all that is not written here.");
+            EngineSpec.PROFILE, new Type.Anything(), "A profile, engine.NAME, that supplies the fields not set here.");
 
     private static final Attribute RUNNING =
-            Attribute.defaulted(EngineSpec.RUNNING, new Type.Bool(), EngineSpec.TRUE, "Whether the engine answers.");
+            Attribute.defaulted(EngineSpec.RUNNING, new Type.Bool(), EngineSpec.TRUE, "Whether the engine is running.");
 
     /** The schema of the block inside a host. */
     public static final Schema INSIDE_HOST = with(PROFILE);

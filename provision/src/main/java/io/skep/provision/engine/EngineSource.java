@@ -36,17 +36,17 @@ public enum EngineSource {
 
     /** What may be written of a repository. */
     static final Schema REPOSITORY_SCHEMA = Schema.of(
-            optional(CHANNEL, new Type.Text(), "The part of the repository: \"stable\" where left out, \"test\"."),
+            optional(CHANNEL, new Type.Text(), "The repository channel: \"stable\" (the default) or \"test\"."),
             optional(
                     URL,
                     new Type.Text(),
-                    "A mirror of Docker's repository for this system: the folder with \"dists\" and the key \"gpg\"."),
-            optional(FINGERPRINT, new Type.Text(), "The whole fingerprint of the key that signs the mirror."));
+                    "A mirror of Docker's repository for this system: the directory that holds \"dists\" and the key \"gpg\"."),
+            optional(FINGERPRINT, new Type.Text(), "The full fingerprint of the mirror's signing key."));
 
     /** What may be written of an archive or a script. */
     static final Schema FILE_SCHEMA = Schema.of(
-            optional(FILE, new Type.Text(), "The file on this machine; relative paths start at the topology's folder."),
-            optional(URL, new Type.Text(), "Where the host fetches it from, in place of file."),
+            optional(FILE, new Type.Text(), "A file on this machine, relative to the topology's directory."),
+            optional(URL, new Type.Text(), "A URL that the host downloads instead of receiving file."),
             optional(SHA256, new Type.Text(), "The SHA-256 of it; another one is refused."));
 
     /** What may be written of a bundle. */
@@ -54,7 +54,7 @@ public enum EngineSource {
             optional(
                     FILE,
                     new Type.Text(),
-                    "The file that skep bundle made; relative paths start at the topology's folder. All images in it are loaded."));
+                    "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
 
     /** The word for it in a topology. */
     public String word() {

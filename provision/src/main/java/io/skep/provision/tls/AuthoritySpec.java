@@ -36,23 +36,23 @@ final class AuthoritySpec {
     static final Duration USUAL_VALID = Duration.ofDays(3650);
 
     static final Schema SCHEMA = Schema.of(
-                    optional(KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The kind of its key."),
-                    optional(VALID, new Type.Duration(), "How long it is valid when it is made."),
-                    optional(OVERLAP, new Type.Duration(), "How long a former one stays trusted beside it."),
-                    optional(SERVERS, new Type.Text(), "The value for which engines' certificates were made anew."),
-                    optional(ROTATION, new Type.Text(), "The value for which it was made anew."),
+                    optional(KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the CA's key."),
+                    optional(VALID, new Type.Duration(), "The validity of a new CA."),
+                    optional(OVERLAP, new Type.Duration(), "How long the previous CA stays trusted."),
+                    optional(SERVERS, new Type.Text(), "The value of rotate.servers at the last rotation."),
+                    optional(ROTATION, new Type.Text(), "The value of rotate.ca at the last rotation."),
                     Attribute.defaulted(
                             CERTIFICATE,
                             new Type.Text(),
                             Values.text(CertificateCheck.VALID),
-                            "How its certificate stands."))
+                            "The status of the certificate."))
             .withBlock(
                     CA,
                     false,
                     false,
                     Schema.of(
-                            optional(CERTIFICATE, new Type.Text(), "The certificate of an authority of one's own."),
-                            optional(KEY, new Type.Text(), "Its private key.")));
+                            optional(CERTIFICATE, new Type.Text(), "The certificate of your own CA."),
+                            optional(KEY, new Type.Text(), "The CA's private key.")));
 
     private AuthoritySpec() {}
 

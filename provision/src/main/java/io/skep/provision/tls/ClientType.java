@@ -41,14 +41,14 @@ public final class ClientType implements ResourceType {
     static final String TRUSTS_OTHERS = "trusts other servers";
 
     private static final Schema SCHEMA = Schema.of(
-            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The kind of its key."),
-            optional(AuthoritySpec.VALID, new Type.Duration(), "How long its certificate is valid when it is made."),
-            optional(AuthoritySpec.ROTATION, new Type.Text(), "The value for which its key was made anew."),
+            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the CA's key."),
+            optional(AuthoritySpec.VALID, new Type.Duration(), "The validity of a new client certificate."),
+            optional(AuthoritySpec.ROTATION, new Type.Text(), "The value of rotate.clients at the last rotation."),
             Attribute.defaulted(
                     AuthoritySpec.CERTIFICATE,
                     new Type.Text(),
                     Values.text(CertificateCheck.VALID),
-                    "How its certificate stands."));
+                    "The status of the certificate."));
 
     @Override
     public String kind() {

@@ -36,38 +36,38 @@ public final class TlsBlock implements BlockType {
 
     private static final Schema CA = Schema.of(
             Attribute.required(
-                    AuthoritySpec.CERTIFICATE, new Type.Text(), "The certificate of an authority of your own, in PEM."),
+                    AuthoritySpec.CERTIFICATE, new Type.Text(), "The certificate of your own CA, in PEM."),
             Attribute.required(
                     AuthoritySpec.KEY,
                     new Type.Text(),
-                    "Its private key, in PEM and without a passphrase; must be sensitive."));
+                    "The CA's private key, in PEM and without a passphrase. Must be sensitive."));
 
     private static final Schema ROTATIONS = Schema.of(
-            optional("ca", new Type.Text(), "A value that changes makes another authority."),
-            optional("servers", new Type.Text(), "A value that changes makes every engine's key and certificate anew."),
-            optional(CLIENTS, new Type.Text(), "A value that changes makes every client's key and certificate anew."));
+            optional("ca", new Type.Text(), "Change this value to replace the CA."),
+            optional("servers", new Type.Text(), "Change this value to replace every engine's key and certificate."),
+            optional(CLIENTS, new Type.Text(), "Change this value to replace every client's key and certificate."));
 
     private static final Schema SCHEMA = Schema.of(
                     optional(
                             AuthoritySpec.KEY_TYPE,
                             new Type.OneOf(KeyType.WORDS),
-                            "The kind of the keys of the authority and of clients: \"ec\" where left out."),
+                            "The key type of the CA and the clients. Default: \"ec\"."),
                     optional(
                             AuthoritySpec.VALID,
                             new Type.Duration(),
-                            "How long an authority that is made is valid: \"87600h\" where left out."),
+                            "The validity of a generated CA. Default: \"87600h\"."),
                     optional(
                             AuthoritySpec.OVERLAP,
                             new Type.Duration(),
-                            "How long a former authority stays trusted beside another one: \"0s\" where left out."),
+                            "How long the previous CA stays trusted after a rotation. Default: \"0s\"."),
                     optional(
                             CLIENTS,
                             new Type.ListOf(new Type.Text(), false),
-                            "Who gets a client certificate on this machine: [\"admin\"] where left out."),
+                            "The names of the client certificates to issue. Default: [\"admin\"]."),
                     optional(
                             CLIENTS_VALID,
                             new Type.Duration(),
-                            "How long clients' certificates are valid: \"8760h\" where left out."))
+                            "The validity of client certificates. Default: \"8760h\"."))
             .withBlock(AuthoritySpec.CA, false, false, CA)
             .withBlock(ROTATE, false, false, ROTATIONS);
 

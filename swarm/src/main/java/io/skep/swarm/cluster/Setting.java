@@ -73,7 +73,7 @@ record Setting(Attribute attribute, String part, String field, Value usual) {
                     optional(
                             Autolock.SETTING,
                             new Type.Bool(),
-                            "Whether a manager that starts again needs the unlock key, which apply brings it."),
+                            "Whether a manager needs the unlock key after a restart. Apply unlocks it."),
                     "EncryptionConfig",
                     "AutoLockManagers",
                     Values.bool(false)));

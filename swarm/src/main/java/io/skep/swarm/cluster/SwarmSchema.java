@@ -16,32 +16,32 @@ final class SwarmSchema {
     private static final Type TEXT = new Type.Text();
 
     private static final Schema EXTERNAL_CA = Schema.of(
-            required("url", TEXT, "Where it signs certificates: https://..."),
-            defaulted("protocol", new Type.OneOf(List.of("cfssl")), Values.text("cfssl"), "How it is spoken to."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "What it is told besides."),
-            optional("ca_certificate", TEXT, "The root certificate it signs with, in PEM; the swarm's when left out."));
+            required("url", TEXT, "The HTTPS URL to which signing requests are sent."),
+            defaulted("protocol", new Type.OneOf(List.of("cfssl")), Values.text("cfssl"), "The protocol of the external CA."),
+            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options for the external CA."),
+            optional("ca_certificate", TEXT, "The root certificate that it signs with, in PEM. Default: the swarm's."));
 
     private static final Schema CA = Schema.of(
             required("certificate", TEXT, "The root certificate of the swarm, in PEM."),
-            optional("key", TEXT, "Its key, in PEM; left out where only an external_ca has it."));
+            optional("key", TEXT, "The root certificate's key, in PEM. Omit it if only an external_ca has the key."));
 
     private static final Schema ROTATE = Schema.of(
-            optional(Rotation.AUTHORITY, TEXT, "Another value: the swarm makes itself a new root certificate."),
-            optional(Rotation.TOKENS, TEXT, "Another value: both join tokens are made anew."),
-            optional(Rotation.UNLOCK_KEY, TEXT, "Another value: the key of an autolocked swarm is made anew."));
+            optional(Rotation.AUTHORITY, TEXT, "Change this value to rotate the swarm's root CA."),
+            optional(Rotation.TOKENS, TEXT, "Change this value to rotate both join tokens."),
+            optional(Rotation.UNLOCK_KEY, TEXT, "Change this value to rotate the unlock key."));
 
     static final Schema SCHEMA = Schema.of(
-                    optional("default_addr_pool", new Type.ListOf(TEXT, true), "Subnets that overlays are cut from.")
+                    optional("default_addr_pool", new Type.ListOf(TEXT, true), "The address pools from which overlay subnets are allocated.")
                             .replacing(),
-                    optional("subnet_size", new Type.Number(true), "Mask length of the subnets cut from the pool.")
+                    optional("subnet_size", new Type.Number(true), "The prefix length of subnets allocated from the pools.")
                             .replacing(),
-                    optional("data_path_port", new Type.Number(true), "UDP port of traffic between nodes.")
+                    optional("data_path_port", new Type.Number(true), "The UDP port of overlay traffic.")
                             .replacing(),
                     optional("labels", new Type.MapOf(TEXT, true), "Labels of the swarm."),
                     optional(
                             Rotation.AFTER_JOIN,
                             new Type.Bool(),
-                            "Whether the join tokens are made anew after each plan that joins nodes."))
+                            "Whether to rotate the join tokens after each apply that joins nodes."))
             .withAttributes(Setting.ALL.stream().map(Setting::attribute).toList())
             .withBlock("external_ca", false, true, EXTERNAL_CA)
             .withBlock("ca", false, false, CA)

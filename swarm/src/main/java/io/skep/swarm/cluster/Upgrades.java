@@ -34,17 +34,17 @@ public record Upgrades(long batch, List<String> canary, String surge, String obs
     public static final String NONE = "none";
 
     static final Schema SCHEMA = Schema.of(
-            defaulted("batch", new Type.Number(true), Values.number(1), "How many workers are upgraded at once."),
+            defaulted("batch", new Type.Number(true), Values.number(1), "How many workers may be out of service at once."),
             optional(
                     "canary",
                     new Type.ListOf(new Type.Text(), true),
-                    "Hosts that are upgraded first, by name or address, one after the other; where one fails, no other is touched."),
+                    "Hosts to upgrade first, one at a time, by name or address. If one fails, no other host is touched."),
             defaulted(
                     "surge",
                     new Type.OneOf(List.of(START_FIRST, ALL, NONE)),
                     Values.text(START_FIRST),
-                    "Which services get more tasks before a node's are stopped: those that update start-first, all, none."),
-            optional("observe", new Type.Duration(), "How long an upgraded node is watched before the next one."));
+                    "Which services start extra tasks before a drain: those with the update order start-first, all, or none."),
+            optional("observe", new Type.Duration(), "How long to watch an upgraded node before the next is drained."));
 
     public Upgrades {
         canary = List.copyOf(canary);

@@ -22,8 +22,8 @@ public final class UsualLog {
     static final String BLOCK = "log";
 
     static final Schema SCHEMA = Schema.of(
-            required("driver", new Type.Text(), "The log driver of services that have no log {} of their own."),
-            defaulted("options", new Type.MapOf(new Type.Text(), false), Entries.NONE, "Its options."));
+            required("driver", new Type.Text(), "The log driver of services that have no log block."),
+            defaulted("options", new Type.MapOf(new Type.Text(), false), Entries.NONE, "Options of the log driver."));
 
     private UsualLog() {}
 

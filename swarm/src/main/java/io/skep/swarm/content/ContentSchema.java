@@ -14,26 +14,26 @@ final class ContentSchema {
     private static final Type TEXT = new Type.Text();
 
     private static final Schema CONFIG = Schema.of(
-            optional("value", TEXT, "What it holds.").replacing(),
-            optional("base64", TEXT, "What it holds, spelled in base64, where it is no text.")
+            optional("value", TEXT, "The content.").replacing(),
+            optional("base64", TEXT, "The content in base64, for binary data.")
                     .replacing(),
-            optional("template", TEXT, "The driver that fills it in for each task: golang.")
+            optional("template", TEXT, "The template driver that renders the content for each task: golang.")
                     .replacing(),
-            defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Its labels."));
+            defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object."));
 
     private static final Schema SECRET = CONFIG.withAttributes(List.of(optional(
                             UNKNOWN,
                             new Type.Bool(),
-                            "That it was taken up and nobody here knows what it holds; it stays as it is.")
+                            "Marks an imported object whose content skep does not know. It is left unchanged.")
                     .replacing()))
             .withBlock(
                     "driver",
                     false,
                     false,
                     Schema.of(
-                            optional("name", TEXT, "The plugin that the swarm asks for what it holds.")
+                            optional("name", TEXT, "The secret driver plugin that supplies the content.")
                                     .replacing(),
-                            defaulted("options", new Type.MapOf(TEXT, true), Entries.NONE, "What the plugin is told.")
+                            defaulted("options", new Type.MapOf(TEXT, true), Entries.NONE, "Options for the plugin.")
                                     .replacing()));
 
     private ContentSchema() {}

@@ -40,57 +40,57 @@ public final class LegacySchema {
                     AGENT,
                     new Type.Bool(),
                     Values.bool(true),
-                    "Whether a manager's own engine is in the pool too: --swarm beside --swarm-master."),
+                    "Whether a manager also runs an agent, like --swarm with --swarm-master."),
             required(
                     DISCOVERY,
                     new Type.Form(
                             "(token|nodes|file|consul|etcd|zk)://.+",
                             "a discovery such as \"nodes://10.0.0.5:2376,10.0.0.6:2376\" or \"consul://10.0.0.9:8500/swarm\""),
-                    "Where the engines of the pool are found."),
+                    "The discovery service URL."),
             defaulted(
                     STRATEGY,
                     new Type.OneOf(List.of("spread", "binpack", "random")),
                     Values.text("spread"),
-                    "How a manager chooses the engine for a container."),
-            defaulted(IMAGE, TEXT, Values.text("swarm:1.2.9"), "The image of its containers."),
+                    "The scheduling strategy."),
+            defaulted(IMAGE, TEXT, Values.text("swarm:1.2.9"), "The Swarm image."),
             defaulted(
                     LISTEN,
                     new Type.Form("tcp://[^:/]+:[1-9][0-9]{0,4}", "an address such as \"tcp://0.0.0.0:3376\""),
                     Values.text("tcp://0.0.0.0:3376"),
-                    "Where a manager listens; its port is published by the host."),
+                    "The address on which a manager listens. The host publishes its port."),
             defaulted(
                     OPTIONS,
                     TEXTS,
                     Values.texts(List.of()),
-                    "More flags of a manager, without dashes: \"heartbeat=30s\"."),
+                    "Additional manager flags, without dashes, such as \"heartbeat=30s\"."),
             defaulted(
                     JOIN_OPTIONS,
                     TEXTS,
                     Values.texts(List.of()),
-                    "More flags of an agent, without dashes: \"ttl=120s\"."),
+                    "Additional agent flags, without dashes, such as \"ttl=120s\"."),
             defaulted(EXPERIMENTAL, new Type.Bool(), Values.bool(false), "Whether experimental features are on."),
             defaulted(
                     TLS,
                     new Type.Bool(),
                     Values.bool(true),
-                    "Whether a manager speaks TLS, with the certificates in the host's /etc/docker."),
+                    "Whether a manager uses TLS, with the certificates in the host's /etc/docker."),
             optional(
                     ADVERTISE,
                     TEXT,
-                    "Where others reach the host: an IP address, or an interface or subnet (CIDR) of it."),
+                    "The address to advertise: an IP address, or an interface or subnet (CIDR) of the host."),
             defaulted(
                     ENGINE_PORT,
                     new Type.Number(true),
                     Values.number(2376),
-                    "The port at which its engine is reached by a manager."));
+                    "The port on which managers reach the engine."));
 
     static final Schema SCHEMA = BLOCK.withAttributes(List.of(
-            defaulted(RUNNING, new Type.Bool(), Values.bool(true), "Whether its containers run."),
+            defaulted(RUNNING, new Type.Bool(), Values.bool(true), "Whether the Swarm containers are running."),
             defaulted(
                     UNLIKE,
                     new Type.ListOf(TEXT, false),
                     Values.texts(List.of()),
-                    "In what its containers are not as skep makes them.")));
+                    "How the Swarm containers differ from those that skep creates.")));
 
     private LegacySchema() {}
 }

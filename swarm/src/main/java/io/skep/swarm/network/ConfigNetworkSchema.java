@@ -20,20 +20,20 @@ final class ConfigNetworkSchema {
     private static final Attribute AUXILIARY = optional(
                     Pools.AUXILIARY,
                     new Type.MapOf(TEXT, false),
-                    "Addresses that no task gets, by whose they are: { router = \"10.7.0.2\" }.")
+                    "Reserved addresses by name, such as { router = \"10.7.0.2\" }.")
             .replacing();
 
     static final Schema SCHEMA = Schema.of(
                     optional(
                             HOSTS,
                             new Type.ListOf(new Type.Reference("host"), false),
-                            "The hosts that have it; every node when left out."),
+                            "The hosts that get this network. Default: every node."),
                     optional(
                                     NAME,
                                     TEXT,
-                                    "What the engines call it, where hosts have other settings under the same name; that of the block when left out.")
+                                    "The network's name on the engines, so that several blocks can configure it differently. Default: the block's label.")
                             .replacing(),
-                    optional("subnet", TEXT, "Its addresses on these hosts, 10.7.0.0/24.")
+                    optional("subnet", TEXT, "The subnet on these hosts, such as 10.7.0.0/24.")
                             .replacing(),
                     optional("gateway", TEXT, NetworkSchema.GATEWAY).replacing(),
                     optional("ip_range", TEXT, NetworkSchema.RANGE).replacing(),
@@ -41,13 +41,13 @@ final class ConfigNetworkSchema {
                     optional(
                                     "ipam_driver",
                                     TEXT,
-                                    "The driver that hands out its addresses; the engine's own when left out.")
+                                    "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
-                    defaulted("ipam_options", OPTIONS, Entries.NONE, "Options of that driver.")
+                    defaulted("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver.")
                             .replacing(),
-                    defaulted("options", OPTIONS, Entries.NONE, "Options of the driver: parent = \"eth1\".")
+                    defaulted("options", OPTIONS, Entries.NONE, "Options of the network driver, such as { parent = \"eth1\" }.")
                             .replacing(),
-                    optional("ipv6", new Type.Bool(), "Whether it has IPv6 addresses too.")
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
                             .replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())

@@ -20,36 +20,36 @@ final class NetworkSchema {
     static final String RANGE = "The part of the subnet that tasks get addresses from.";
 
     static final Schema POOL = Schema.of(
-            required("subnet", TEXT, "Its addresses, 10.7.0.0/24.").replacing(),
+            required("subnet", TEXT, "The subnet, such as 10.7.0.0/24.").replacing(),
             optional("gateway", TEXT, GATEWAY).replacing(),
             optional("ip_range", TEXT, RANGE).replacing());
 
     static final Schema SCHEMA = Schema.of(
                     usual("driver", TEXT, Values.text("overlay"), "The network driver."),
-                    optional("subnet", TEXT, "Its addresses, 10.7.0.0/24; chosen by the swarm when left out.")
+                    optional("subnet", TEXT, "The subnet, such as 10.7.0.0/24. Default: allocated by the swarm.")
                             .replacing(),
                     optional("gateway", TEXT, GATEWAY).replacing(),
                     optional("ip_range", TEXT, RANGE).replacing(),
                     optional(
                                     "ipam_driver",
                                     TEXT,
-                                    "The driver that hands out its addresses; the engine's own when left out.")
+                                    "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
                     usual("ipam_options", OPTIONS, Entries.NONE, "Options of that driver."),
                     usual("options", OPTIONS, Entries.NONE, "Options of the driver."),
-                    optional("mtu", new Type.Number(true), "The most bytes of a packet.")
+                    optional("mtu", new Type.Number(true), "The MTU in bytes.")
                             .replacing(),
                     truth("attachable", "Whether plain containers may join it."),
                     truth("internal", "Whether it has no way out."),
                     truth("encrypted", "Whether traffic between nodes is encrypted."),
-                    optional("ipv6", new Type.Bool(), "Whether it has IPv6 addresses too.")
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
                             .replacing(),
-                    optional("ingress", new Type.Bool(), "Whether it carries the routing mesh, of which there is one.")
+                    optional("ingress", new Type.Bool(), "Whether this is the swarm's one ingress network, for the routing mesh.")
                             .replacing(),
                     optional(
                                     "config_from",
                                     TEXT,
-                                    "The name of a network of each node that holds its settings: config_network.NAME.name.")
+                                    "The config-only network that holds each node's settings: config_network.NAME.name.")
                             .replacing(),
                     usual("labels", OPTIONS, Entries.NONE, "Labels of the network."))
             .withBlock("pool", false, true, POOL);

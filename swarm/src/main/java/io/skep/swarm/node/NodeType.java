@@ -42,22 +42,22 @@ public final class NodeType implements ResourceType {
                     "availability",
                     new Type.OneOf(List.of("active", "pause", "drain")),
                     Values.text("active"),
-                    "Whether the node takes tasks."),
+                    "Whether the scheduler may place tasks on the node."),
             optional(
                             "advertise_addr",
                             new Type.Text(),
-                            "Where other nodes reach it: an IP address, or an interface or subnet (CIDR) of the host.")
+                            "The address that other nodes connect to: an IP address, or an interface or subnet (CIDR) of the host.")
                     .replacing(),
             optional(
                             "listen_addr",
                             new Type.Text(),
-                            "Where it listens for managers: as advertise_addr, with a port: eth1:2377.")
+                            "The address on which a manager listens: like advertise_addr, with a port, such as eth1:2377.")
                     .replacing(),
             optional(
                     Memberships.EXCLUSIVE,
                     new Type.Bool(),
-                    "Whether labels that are not asked for here are taken away, whoever set them."),
-            optional("data_path_addr", new Type.Text(), "Where the traffic of overlays goes, as advertise_addr.")
+                    "Whether to remove node labels that the topology does not set."),
+            optional("data_path_addr", new Type.Text(), "The address for overlay traffic, given like advertise_addr.")
                     .replacing());
 
     private static final Schema SCHEMA = Schema.of(
@@ -70,15 +70,15 @@ public final class NodeType implements ResourceType {
                     optional(
                             Memberships.LOCKED,
                             new Type.Bool(),
-                            "Whether it waits for the key of an autolocked swarm."),
+                            "Whether the manager is locked."),
                     optional(
                             Memberships.FORMER_ADDRESS,
                             new Type.Text(),
-                            "Where the others are told to reach it, and it is no more."),
+                            "An address that the node still advertises but no longer has."),
                     optional(
                             Memberships.OTHER_LABELS,
                             new Type.ListOf(new Type.Text(), false),
-                            "Labels that are there and not asked for."))
+                            "Labels on the node that the topology does not set."))
             .withAttributes(BLOCK.attributes());
 
     /**

@@ -31,67 +31,67 @@ final class ContainerFields {
 
     static final FieldTable TABLE = new FieldTable(List.of(
             row(
-                    defaulted("command", ORDERED, NONE, "Words in place of the image's entry point."),
+                    defaulted("command", ORDERED, NONE, "Overrides the image's ENTRYPOINT."),
                     "Command",
                     Shape.TEXTS),
-            row(defaulted("args", ORDERED, NONE, "Words in place of the image's command."), "Args", Shape.TEXTS),
-            row(defaulted("container_labels", MAP, Entries.NONE, "Labels of its containers."), "Labels", Shape.MAP),
-            row(optional("user", TEXT, "The user its processes run as."), "User", Shape.TEXT),
-            row(defaulted("groups", ORDERED, NONE, "Further groups its processes belong to."), "Groups", Shape.TEXTS),
-            row(optional("workdir", TEXT, "The folder they start in."), "Dir", Shape.TEXT),
-            row(optional("hostname", TEXT, "The host name in the container."), "Hostname", Shape.TEXT),
-            row(defaulted("hosts", HOSTS, NONE, "Names and addresses for its /etc/hosts."), "Hosts", ListShape.HOSTS),
+            row(defaulted("args", ORDERED, NONE, "Overrides the image's CMD."), "Args", Shape.TEXTS),
+            row(defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."), "Labels", Shape.MAP),
+            row(optional("user", TEXT, "The user that the container runs as."), "User", Shape.TEXT),
+            row(defaulted("groups", ORDERED, NONE, "Supplementary groups of that user."), "Groups", Shape.TEXTS),
+            row(optional("workdir", TEXT, "The working directory."), "Dir", Shape.TEXT),
+            row(optional("hostname", TEXT, "The container's hostname."), "Hostname", Shape.TEXT),
+            row(defaulted("hosts", HOSTS, NONE, "Extra entries for the container's /etc/hosts."), "Hosts", ListShape.HOSTS),
             row(
-                    optional("stop_grace_period", TIME, "The time between the signal to stop and the kill."),
+                    optional("stop_grace_period", TIME, "How long to wait after the stop signal before killing the container."),
                     "StopGracePeriod",
                     Shape.NANOS),
             row(
-                    optional("stop_signal", TEXT, "The signal that stops it: SIGTERM as always."),
+                    optional("stop_signal", TEXT, "The signal that stops the container. Default: SIGTERM."),
                     "StopSignal",
                     Shape.TEXT),
-            row(optional("tty", TRUTH, "Whether it has a terminal."), "TTY", Shape.TRUTH),
-            row(optional("stdin", TRUTH, "Whether its standard input stays open."), "OpenStdin", Shape.TRUTH),
-            row(optional("init", TRUTH, "Whether an init process reaps its children."), "Init", Shape.CHOICE),
+            row(optional("tty", TRUTH, "Whether to allocate a terminal."), "TTY", Shape.TRUTH),
+            row(optional("stdin", TRUTH, "Whether to keep standard input open."), "OpenStdin", Shape.TRUTH),
+            row(optional("init", TRUTH, "Whether to run an init process that reaps zombies."), "Init", Shape.CHOICE),
             row(
-                    optional("read_only", TRUTH, "Whether its root file system cannot be written to."),
+                    optional("read_only", TRUTH, "Whether the root file system is read-only."),
                     "ReadOnly",
                     Shape.TRUTH),
             row(
                     optional(
                             "isolation",
                             new Type.OneOf(List.of("default", "process", "hyperv")),
-                            "How Windows separates it."),
+                            "The isolation technology on Windows."),
                     "Isolation",
                     Shape.TEXT),
-            row(defaulted("sysctls", MAP, Entries.NONE, "Kernel settings of its name space."), "Sysctls", Shape.MAP),
+            row(defaulted("sysctls", MAP, Entries.NONE, "Namespaced kernel parameters."), "Sysctls", Shape.MAP),
             row(
-                    defaulted("cap_add", NAMES, NONE, "Capabilities it has besides the usual ones: CAP_NET_ADMIN.")
+                    defaulted("cap_add", NAMES, NONE, "Linux capabilities to add, such as CAP_NET_ADMIN.")
                             .since("1.41"),
                     "CapabilityAdd",
                     Shape.NAMES),
             row(
-                    defaulted("cap_drop", NAMES, NONE, "Usual capabilities it does not have.")
+                    defaulted("cap_drop", NAMES, NONE, "Linux capabilities to drop.")
                             .since("1.41"),
                     "CapabilityDrop",
                     Shape.NAMES),
             row(
-                    defaulted("ulimits", ULIMITS, Entries.NONE, "Limits of its processes: { nofile = \"1024:2048\" }.")
+                    defaulted("ulimits", ULIMITS, Entries.NONE, "Resource limits, such as { nofile = \"1024:2048\" }.")
                             .since("1.41"),
                     "Ulimits",
                     ListShape.ULIMITS),
             row(
-                    optional("oom_score_adj", WHOLE, "How early it is ended when memory runs out: -1000 to 1000.")
+                    optional("oom_score_adj", WHOLE, "The OOM score adjustment, from -1000 to 1000.")
                             .since("1.46"),
                     "OomScoreAdj",
                     Shape.NUMBER),
             row(
                     "dns",
-                    defaulted("servers", ORDERED, NONE, "Name servers it asks."),
+                    defaulted("servers", ORDERED, NONE, "DNS servers."),
                     "DNSConfig/Nameservers",
                     Shape.TEXTS),
             row(
                     "dns",
-                    defaulted("search", ORDERED, NONE, "Domains in which short names are looked up."),
+                    defaulted("search", ORDERED, NONE, "DNS search domains."),
                     "DNSConfig/Search",
                     Shape.TEXTS),
             row(
@@ -101,13 +101,13 @@ final class ContainerFields {
                     Shape.TEXTS),
             row(
                     "health",
-                    optional("start_interval", TIME, "The time between two checks while it starts.")
+                    optional("start_interval", TIME, "The time between checks during start_period.")
                             .since("1.44"),
                     "Healthcheck/StartInterval",
                     Shape.NANOS),
             row(
                     "privileges",
-                    optional("no_new_privileges", TRUTH, "Whether its processes cannot gain privileges.")
+                    optional("no_new_privileges", TRUTH, "Whether processes are prevented from gaining privileges.")
                             .since("1.44"),
                     "Privileges/NoNewPrivileges",
                     Shape.TRUTH),
@@ -116,7 +116,7 @@ final class ContainerFields {
                     optional(
                                     "apparmor",
                                     new Type.OneOf(List.of("default", "disabled")),
-                                    "Whether AppArmor confines it.")
+                                    "Whether AppArmor confines the container.")
                             .since("1.44"),
                     "Privileges/AppArmor/Mode",
                     Shape.TEXT),
@@ -125,31 +125,31 @@ final class ContainerFields {
                     optional(
                                     "mode",
                                     new Type.OneOf(List.of("default", "unconfined", "custom")),
-                                    "Which calls of the kernel it may make.")
+                                    "The seccomp mode.")
                             .since("1.44"),
                     "Privileges/Seccomp/Mode",
                     Shape.TEXT),
             row(
                     "privileges.seccomp",
-                    optional("profile", TEXT, "The profile of mode custom, as JSON.")
+                    optional("profile", TEXT, "The seccomp profile for the mode custom, as JSON.")
                             .since("1.44"),
                     "Privileges/Seccomp/Profile",
                     Shape.BASE64),
             row(
                     "privileges.credential_spec",
-                    optional("file", TEXT, "A file in the engine's folder of credential specs."),
+                    optional("file", TEXT, "A file in the engine's credential spec directory."),
                     "Privileges/CredentialSpec/File",
                     Shape.TEXT),
             row(
                     "privileges.credential_spec",
-                    optional("registry", TEXT, "A value in the registry of Windows."),
+                    optional("registry", TEXT, "A value in the Windows registry."),
                     "Privileges/CredentialSpec/Registry",
                     Shape.TEXT),
-            selinux(optional("disable", TRUTH, "Whether SELinux leaves it alone."), "Disable", Shape.TRUTH),
-            selinux(optional("user", TEXT, "The user of its label."), "User", Shape.TEXT),
-            selinux(optional("role", TEXT, "The role of its label."), "Role", Shape.TEXT),
-            selinux(optional("type", TEXT, "The type of its label."), "Type", Shape.TEXT),
-            selinux(optional("level", TEXT, "The level of its label."), "Level", Shape.TEXT)));
+            selinux(optional("disable", TRUTH, "Whether to disable SELinux labeling."), "Disable", Shape.TRUTH),
+            selinux(optional("user", TEXT, "The SELinux user."), "User", Shape.TEXT),
+            selinux(optional("role", TEXT, "The SELinux role."), "Role", Shape.TEXT),
+            selinux(optional("type", TEXT, "The SELinux type."), "Type", Shape.TEXT),
+            selinux(optional("level", TEXT, "The SELinux level."), "Level", Shape.TEXT)));
 
     private ContainerFields() {}
 

@@ -30,30 +30,30 @@ final class MountFields {
                             "type",
                             words("bind", "volume", "tmpfs", "npipe", "cluster"),
                             Values.text("volume"),
-                            "What is mounted."),
+                            "The type of mount."),
                     "Type",
                     Shape.TEXT),
-            row("", optional("source", TEXT, "The folder on the host, or the volume."), "Source", Shape.TEXT),
+            row("", optional("source", TEXT, "The path on the host, or the volume's name."), "Source", Shape.TEXT),
             row("", required("target", TEXT, "The path in the container."), "Target", Shape.TEXT),
             row(
                     "",
-                    defaulted("read_only", TRUTH, Values.bool(false), "Whether the container may not write to it."),
+                    defaulted("read_only", TRUTH, Values.bool(false), "Whether the mount is read-only."),
                     "ReadOnly",
                     Shape.TRUTH),
             row(
                     "bind",
-                    optional("propagation", PROPAGATION, "Whether mounts below it are shared."),
+                    optional("propagation", PROPAGATION, "The bind propagation mode."),
                     "BindOptions/Propagation",
                     Shape.TEXT),
             row(
                     "bind",
-                    optional("non_recursive", TRUTH, "Whether mounts below it are left out.")
+                    optional("non_recursive", TRUTH, "Whether to leave out submounts.")
                             .since("1.41"),
                     "BindOptions/NonRecursive",
                     Shape.TRUTH),
             row(
                     "volume",
-                    optional("no_copy", TRUTH, "Whether a new volume stays empty, without the image's files."),
+                    optional("no_copy", TRUTH, "Whether a new volume stays empty instead of receiving the image's files."),
                     "VolumeOptions/NoCopy",
                     Shape.TRUTH),
             row(
@@ -73,16 +73,16 @@ final class MountFields {
                     Shape.MAP),
             row(
                     "volume",
-                    optional("subpath", TEXT, "The folder in the volume.").since("1.45"),
+                    optional("subpath", TEXT, "A directory within the volume to mount.").since("1.45"),
                     "VolumeOptions/Subpath",
                     Shape.TEXT),
-            row("tmpfs", optional("size", new Type.Size(), "Its size."), "TmpfsOptions/SizeBytes", Shape.NUMBER),
+            row("tmpfs", optional("size", new Type.Size(), "The size of the tmpfs."), "TmpfsOptions/SizeBytes", Shape.NUMBER),
             row(
                     "tmpfs",
                     optional(
                             "mode",
                             new Type.Form("[0-7]{4}", "four octal digits such as \"1777\""),
-                            "Its permissions."),
+                            "The permissions of the tmpfs."),
                     "TmpfsOptions/Mode",
                     Shape.OCTAL),
             row(
@@ -90,7 +90,7 @@ final class MountFields {
                     optional(
                                     "options",
                                     new Type.ListOf(words("exec", "noexec"), true),
-                                    "Whether programs may run from it: none may where left out.")
+                                    "Mount options of the tmpfs. Default: noexec.")
                             .since("1.46"),
                     "TmpfsOptions/Options",
                     ListShape.OPTIONS)));

@@ -25,19 +25,19 @@ final class ServiceSchema {
     static final FieldTable FIELDS = ContainerFields.TABLE.and(TaskFields.TABLE);
 
     private static final Schema NETWORK = Schema.of(
-            required("source", new Type.Reference("network"), "The network its tasks join: network.NAME."),
-            defaulted("aliases", new Type.ListOf(TEXT, false), NO_ITEMS, "Further names of the service there."),
+            required("source", new Type.Reference("network"), "The network to attach: network.NAME."),
+            defaulted("aliases", new Type.ListOf(TEXT, false), NO_ITEMS, "Additional DNS names of the service on this network."),
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
 
     private static final Schema PORT = Schema.of(
             required("target", WHOLE, "The port the container listens on."),
-            optional("published", WHOLE, "The port on the nodes; chosen by the swarm when left out."),
+            optional("published", WHOLE, "The port published on the nodes. Default: chosen by the swarm."),
             defaulted("protocol", words("tcp", "udp", "sctp"), Values.text("tcp"), "The protocol."),
             defaulted(
                     "mode",
                     words("ingress", "host"),
                     Values.text("ingress"),
-                    "Every node by the routing mesh, or only nodes with a task."));
+                    "ingress publishes on every node through the routing mesh; host only on nodes with a task."));
 
     private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
 
@@ -45,62 +45,62 @@ final class ServiceSchema {
         return Schema.of(
                 required("source", new Type.Reference(kind), "What the file holds: " + kind + ".NAME."),
                 optional("target", TEXT, "Its path in the container; " + usual + " when left out."),
-                defaulted("uid", TEXT, Values.text("0"), "The number of its owner."),
-                defaulted("gid", TEXT, Values.text("0"), "The number of its group."),
-                defaulted("mode", MODE, Values.text("0444"), "Its permissions, in octal digits."));
+                defaulted("uid", TEXT, Values.text("0"), "The user ID of the file's owner."),
+                defaulted("gid", TEXT, Values.text("0"), "The file's group ID."),
+                defaulted("mode", MODE, Values.text("0444"), "The file's permissions, in octal."));
     }
 
     private static final Schema HEALTH = Schema.of(
-            required("command", TEXTS, "The words of the check; the first may be CMD-SHELL or NONE."),
+            required("command", TEXTS, "The health check's command. Its first element may be CMD-SHELL or NONE."),
             optional("interval", TIME, "The time between two checks."),
             optional("timeout", TIME, "The time one check may take."),
-            optional("retries", WHOLE, "Failures in a row until the task counts as unhealthy."),
-            optional("start_period", TIME, "The time in which failures do not count."));
+            optional("retries", WHOLE, "How many consecutive failures make the task unhealthy."),
+            optional("start_period", TIME, "The start-up time during which failures do not count."));
 
     private static final Schema RESTART = Schema.of(
             defaulted("condition", words("any", "on-failure", "none"), Values.text("any"), "When a task is replaced."),
-            optional("delay", TIME, "The time before it is replaced."),
-            optional("max_attempts", WHOLE, "How often at most."),
-            optional("window", TIME, "The time in which attempts are counted."));
+            optional("delay", TIME, "The delay before a task is replaced."),
+            optional("max_attempts", WHOLE, "The maximum number of restarts."),
+            optional("window", TIME, "The period within which max_attempts is counted."));
 
     private static final Schema LOG = Schema.of(
             required("driver", TEXT, "The log driver."),
-            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Its options."));
+            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
 
     static final Schema SCHEMA = Schema.of(
-                    required("image", TEXT, "The image of its containers."),
+                    required("image", TEXT, "The Swarm image."),
                     defaulted(
                             "resolve_image",
                             new Type.OneOf(ImagePolicy.WORDS),
                             Values.text("changed"),
-                            "When a registry is asked which image its name stands for: when another is written, at every plan, or never."),
+                            "When to resolve the image's tag to a digest: when the image changes, on every plan, or never."),
                     defaulted(
                             "registry_auth",
                             new Type.Bool(),
                             Values.bool(true),
-                            "Whether the login that Docker's config holds for its registry goes to the swarm."),
+                            "Whether to send the registry credentials from Docker's config to the swarm."),
                     defaulted("env", new Type.MapOf(TEXT, false), Entries.NONE, "Environment variables."),
                     defaulted(
                                     "mode",
                                     words("replicated", "global", "replicated-job", "global-job"),
                                     Values.text("replicated"),
-                                    "Some tasks, or one a node; those of a job end.")
+                                    "replicated runs a number of tasks, and global one per node. The job modes run tasks to completion.")
                             .replacing(),
                     defaulted("replicas", WHOLE, Values.number(1), "How many tasks a replicated service has."),
-                    optional("max_concurrent", WHOLE, "How many tasks of a replicated job run at once: 1.")
+                    optional("max_concurrent", WHOLE, "How many tasks of a replicated job run at once. Default: 1.")
                             .since("1.41"),
                     defaulted(
                             "networks",
                             new Type.ListOf(new Type.Reference("network"), false),
                             NO_ITEMS,
-                            "The networks its tasks join."),
-                    defaulted("endpoint_mode", words("vip", "dnsrr"), Values.text("vip"), "How its name is answered."),
+                            "The networks to attach."),
+                    defaulted("endpoint_mode", words("vip", "dnsrr"), Values.text("vip"), "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
                     defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the service."),
                     defaulted(
                             "wait",
                             TIME,
                             Values.text("5m"),
-                            "How long it may make no progress towards what was asked."))
+                            "How long apply waits for a rollout that makes no progress."))
             .withAttributes(FIELDS.of(""))
             .withBlock("port", false, true, PORT)
             .withBlock("mount", false, true, MountFields.SCHEMA)
@@ -142,13 +142,13 @@ final class ServiceSchema {
 
     private static Schema rollout(String... actions) {
         List<Attribute> attributes = List.of(
-                defaulted("parallelism", WHOLE, Values.number(1), "How many tasks at once; 0 for all."),
-                defaulted("delay", TIME, Values.text("0s"), "The time between two."),
+                defaulted("parallelism", WHOLE, Values.number(1), "How many tasks to update at once; 0 for all."),
+                defaulted("delay", TIME, Values.text("0s"), "The delay between groups of tasks."),
                 defaulted("failure_action", words(actions), Values.text("pause"), "What to do when tasks fail."),
-                defaulted("monitor", TIME, Values.text("5s"), "How long each new task is watched."),
-                defaulted("max_failure_ratio", new Type.Number(false), Values.number(0), "The share that may fail."),
+                defaulted("monitor", TIME, Values.text("5s"), "How long each new task is monitored for failure."),
+                defaulted("max_failure_ratio", new Type.Number(false), Values.number(0), "The fraction of tasks that may fail."),
                 defaulted(
-                        "order", words("stop-first", "start-first"), Values.text("stop-first"), "Which comes first."));
+                        "order", words("stop-first", "start-first"), Values.text("stop-first"), "Whether the old task stops before or after the new one starts."));
         return new Schema(attributes, List.of());
     }
 

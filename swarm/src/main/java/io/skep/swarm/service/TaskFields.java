@@ -28,13 +28,13 @@ final class TaskFields {
     private static final Value NONE = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            placement(defaulted("constraints", NAMES, NONE, "Which nodes may run it."), "Constraints", Shape.NAMES),
+            placement(defaulted("constraints", NAMES, NONE, "Placement constraints, such as node.role==worker."), "Constraints", Shape.NAMES),
             placement(
-                    defaulted("spread", ORDERED, NONE, "What its tasks are spread over: node.labels.zone."),
+                    defaulted("spread", ORDERED, NONE, "Labels to spread the tasks across, such as node.labels.zone."),
                     "Preferences",
                     ListShape.SPREADS),
             placement(
-                    optional("max_per_node", WHOLE, "How many of its tasks one node runs at most."),
+                    optional("max_per_node", WHOLE, "The maximum number of tasks on one node."),
                     "MaxReplicas",
                     Shape.NUMBER),
             placement(
@@ -42,28 +42,28 @@ final class TaskFields {
                             "platforms",
                             PLATFORMS,
                             NONE,
-                            "What its image is made for; nodes of other kinds are passed over."),
+                            "The platforms that the image supports. Other nodes get no tasks."),
                     "Platforms",
                     ListShape.PLATFORMS),
-            limit(optional("cpus", CPUS, "Processors."), "Limits/NanoCPUs", Shape.CPUS),
-            limit(optional("memory", SIZE, "Memory."), "Limits/MemoryBytes", Shape.NUMBER),
+            limit(optional("cpus", CPUS, "The number of CPUs."), "Limits/NanoCPUs", Shape.CPUS),
+            limit(optional("memory", SIZE, "The amount of memory."), "Limits/MemoryBytes", Shape.NUMBER),
             limit(
-                    optional("pids", WHOLE, "How many processes it may have.").since("1.41"),
+                    optional("pids", WHOLE, "The maximum number of processes.").since("1.41"),
                     "Limits/Pids",
                     Shape.NUMBER),
-            reservation(optional("cpus", CPUS, "Processors."), "NanoCPUs", Shape.CPUS),
-            reservation(optional("memory", SIZE, "Memory."), "MemoryBytes", Shape.NUMBER),
+            reservation(optional("cpus", CPUS, "The number of CPUs."), "NanoCPUs", Shape.CPUS),
+            reservation(optional("memory", SIZE, "The amount of memory."), "MemoryBytes", Shape.NUMBER),
             reservation(
                     defaulted(
                             "generic",
                             new Type.MapOf(WHOLE, false),
                             Entries.NONE,
-                            "Amounts of what nodes say they have: { gpu = 1 }."),
+                            "Generic resources that nodes advertise, such as { gpu = 1 }."),
                     "GenericResources",
                     ListShape.GENERIC),
             row(
                     "",
-                    optional("force_update", WHOLE, "Another number makes all tasks anew."),
+                    optional("force_update", WHOLE, "Change this number to restart all tasks."),
                     "ForceUpdate",
                     Shape.NUMBER)));
 

@@ -26,23 +26,23 @@ public final class StackBlock implements BlockType {
             Attribute.required(
                     "compose",
                     new Type.Anything(),
-                    "The path of a Compose file, or a list of paths, the later over the earlier."),
+                    "The path of a Compose file, or a list of paths. Later files override earlier ones."),
             Attribute.defaulted(
                     "environment",
                     new Type.MapOf(TEXT, false),
                     Entries.NONE,
-                    "Variables for the files, before those of the process and of .env."),
+                    "Variables for interpolation. They take precedence over the environment and .env."),
             Attribute.defaulted(
                     "profiles",
                     new Type.ListOf(TEXT, false),
                     Values.texts(List.of()),
-                    "The profiles whose services are wanted too."),
+                    "The Compose profiles to enable."),
             Attribute.defaulted(
                     "strict",
                     new Type.Bool(),
                     Values.bool(false),
-                    "Whether what a swarm cannot do is an error, not a warning."),
-            Attribute.optional("wait", new Type.Duration(), "How long a service may make no progress."));
+                    "Whether Compose features that a swarm does not support are errors instead of warnings."),
+            Attribute.optional("wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."));
 
     @Override
     public String name() {

@@ -22,48 +22,48 @@ final class VolumeSchema {
     private static final Value NONE = Values.texts(List.of());
 
     private static final Schema ACCESS = Schema.of(
-            defaulted("scope", words("single", "multi"), Values.text("single"), "On how many nodes at a time.")
+            defaulted("scope", words("single", "multi"), Values.text("single"), "Whether one node or several may use the volume at a time.")
                     .replacing(),
             defaulted(
                             "sharing",
                             words("none", "readonly", "onewriter", "all"),
                             Values.text("none"),
-                            "Which tasks may use it at a time.")
+                            "Which tasks may use the volume at the same time.")
                     .replacing(),
-            defaulted("block", new Type.Bool(), Values.bool(false), "Whether it is a device, and no file system.")
+            defaulted("block", new Type.Bool(), Values.bool(false), "Whether the volume is a block device instead of a file system.")
                     .replacing(),
-            optional("fs_type", TEXT, "Its file system.").replacing(),
-            defaulted("mount_flags", new Type.ListOf(TEXT, true), NONE, "Flags of its mounts.")
+            optional("fs_type", TEXT, "The file system type.").replacing(),
+            defaulted("mount_flags", new Type.ListOf(TEXT, true), NONE, "The mount flags.")
                     .replacing());
 
     private static final Schema CAPACITY = Schema.of(
-            optional("required", new Type.Size(), "The least it must hold.").replacing(),
-            optional("limit", new Type.Size(), "The most it may hold.").replacing());
+            optional("required", new Type.Size(), "The minimum capacity.").replacing(),
+            optional("limit", new Type.Size(), "The maximum capacity.").replacing());
 
     private static final Schema TOPOLOGY =
-            Schema.of(required("segments", MAP, "What the plugin calls a place: a zone, a rack.")
+            Schema.of(required("segments", MAP, "The plugin's topology segments, such as a zone or a rack.")
                     .replacing());
 
     static final Schema SCHEMA = Schema.of(
-                    required("driver", TEXT, "The CSI plugin that makes it.")
+                    required("driver", TEXT, "The CSI plugin that creates the volume.")
                             .replacing()
                             .since(SINCE),
-                    defaulted("options", MAP, Entries.NONE, "What the plugin is told.")
+                    defaulted("options", MAP, Entries.NONE, "Options for the plugin.")
                             .replacing(),
-                    optional("group", TEXT, "Volumes of one group stand in for each other.")
+                    optional("group", TEXT, "The volume group. Volumes in one group are interchangeable.")
                             .replacing(),
                     defaulted(
                             "availability",
                             words("active", "pause", "drain"),
                             Values.text("active"),
-                            "Whether tasks may use it."),
+                            "Whether tasks may use the volume."),
                     defaulted(
                                     "secrets",
                                     MAP,
                                     Entries.NONE,
-                                    "Names of secrets in the swarm by the plugin's keys for them.")
+                                    "Swarm secrets to pass to the plugin, by the plugin's keys.")
                             .replacing(),
-                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Its labels.")
+                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object.")
                             .replacing())
             .withBlock("access", false, false, ACCESS)
             .withBlock("capacity", false, false, CAPACITY)

@@ -53,39 +53,39 @@ final class AwsSchema {
 
     private static List<Attribute> machine() {
         return List.of(
-                defaulted("instance_type", new Type.Text(), Values.text(USUAL_TYPE), "Type of the instance.")
+                defaulted("instance_type", new Type.Text(), Values.text(USUAL_TYPE), "The EC2 instance type.")
                         .replacing(),
                 optional(
                                 "image",
                                 new Type.Text(),
-                                "Id of the image (ami-...), or a pattern of its name, of which the newest is taken. Default: Debian 13.")
+                                "An AMI ID, or a name pattern that selects the newest match. Default: Debian 13.")
                         .replacing(),
                 optional(
                                 "image_owner",
                                 new Type.Text(),
-                                "Account whose images the pattern means. Default: Debian's, 136693071363.")
+                                "The account whose images the pattern matches. Default: Debian's, 136693071363.")
                         .replacing(),
                 optional("instance_profile", new Type.Text(), "IAM instance profile, by name or ARN.")
                         .replacing(),
-                optional("spot", new Type.Bool(), "Whether it is a spot instance, which Amazon may take away.")
+                optional("spot", new Type.Bool(), "Whether to request a spot instance, which AWS may reclaim.")
                         .replacing(),
                 optional(
                                 "spot_price",
                                 new Type.Text(),
-                                "Most dollars an hour for it; the price on demand where not written.")
+                                "The maximum spot price in dollars per hour. Default: the on-demand price.")
                         .replacing(),
-                optional("monitoring", new Type.Bool(), "Whether it is measured each minute instead of each five.")
+                optional("monitoring", new Type.Bool(), "Whether to enable detailed (one-minute) monitoring.")
                         .replacing(),
                 defaulted(
                                 "user",
                                 new Type.Text(),
                                 Values.text(USUAL_USER),
-                                "Who logs in; made where the image has none such.")
+                                "The SSH user; created if the image lacks it.")
                         .replacing(),
                 optional(
                         "user_data",
                         new Type.Text(),
-                        "A cloud-config or script for its first start, besides skep's own."),
+                        "A cloud-config or script for the first boot, in addition to skep's own."),
                 optional("tags", new Type.MapOf(new Type.Text(), true), "Tags of the instance and its disks."));
     }
 
@@ -96,17 +96,17 @@ final class AwsSchema {
                 optional(
                         "zones",
                         new Type.ListOf(new Type.Text(), true),
-                        "Availability zones, such as [\"a\", \"b\", \"c\"], over which new hosts are spread by their names."),
-                optional("vpc", new Type.Text(), "Network it is in. Default: the region's default VPC.")
+                        "Availability zones, such as [\"a\", \"b\", \"c\"]. New hosts are spread across them by name."),
+                optional("vpc", new Type.Text(), "The VPC. Default: the region's default VPC.")
                         .replacing(),
-                optional("subnet", new Type.Text(), "Subnet it is in, which settles zone and VPC.")
+                optional("subnet", new Type.Text(), "The subnet, which also determines the zone and the VPC.")
                         .replacing(),
-                defaulted("public_address", new Type.Bool(), Values.bool(true), "Whether it has a public address.")
+                defaulted("public_address", new Type.Bool(), Values.bool(true), "Whether the instance gets a public address.")
                         .replacing(),
                 optional(
                                 "endpoint",
                                 new Type.Text(),
-                                "URL of the EC2 API, for imitations of it. Default: the region's own.")
+                                "URL of the EC2 API, such as that of an emulator. Default: the region's endpoint.")
                         .replacing());
     }
 
@@ -114,57 +114,57 @@ final class AwsSchema {
         return List.of(
                 optional("disk_size", new Type.Size(), "Size of the root disk. Default: 16g, or the image's if larger.")
                         .replacing(),
-                optional("disk_type", new Type.OneOf(DISK_TYPES), "Type of its disks. Default: gp3.")
+                optional("disk_type", new Type.OneOf(DISK_TYPES), "The EBS volume type. Default: gp3.")
                         .replacing(),
                 optional(
                                 "disk_iops",
                                 new Type.Number(true),
-                                "Operations a second of its disks, where the type takes them.")
+                                "Provisioned IOPS, if the volume type supports them.")
                         .replacing(),
                 optional(
                                 "disk_throughput",
                                 new Type.Number(true),
-                                "MiB a second of its disks, where the type takes them.")
+                                "Provisioned throughput in MiB/s, if the volume type supports it.")
                         .replacing(),
-                defaulted("disk_encrypted", new Type.Bool(), Values.bool(true), "Whether its disks are encrypted.")
+                defaulted("disk_encrypted", new Type.Bool(), Values.bool(true), "Whether the disks are encrypted.")
                         .replacing(),
-                optional("disk_key", new Type.Text(), "KMS key that encrypts them. Default: the account's for disks.")
+                optional("disk_key", new Type.Text(), "The KMS key that encrypts the disks. Default: the account's EBS key.")
                         .replacing(),
-                optional("data_size", new Type.Size(), "Size of a disk of its own for what the engine keeps.")
+                optional("data_size", new Type.Size(), "Size of a separate disk for Docker's data.")
                         .replacing());
     }
 
     private static List<Attribute> access() {
         Type cidrs = new Type.ListOf(new Type.Text(), false);
         return List.of(
-                optional("ssh_from", cidrs, "Addresses from which one may log in, such as [\"198.51.100.7/32\"]."),
+                optional("ssh_from", cidrs, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
                 optional(
                         "engine_from",
                         cidrs,
-                        "Addresses from which the engine's TLS port 2376 is reached. Default: none."),
-                optional("open_ports", cidrs, "Ports open to everybody: \"443\", \"53/udp\", \"30000-30100\"."),
+                        "CIDR ranges that may connect to the engine's TLS port 2376. Default: none."),
+                optional("open_ports", cidrs, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
                 optional(
                                 "security_groups",
                                 cidrs,
-                                "Ids of groups that are there, used as they are instead of skep's own.")
+                                "IDs of existing security groups, used unchanged instead of the one that skep creates.")
                         .replacing(),
                 optional(
                         "reached_by",
                         new Type.OneOf(List.of("public", "private")),
-                        "Which address skep uses. Default: the public one, where it has one and there is no jump."),
+                        "Which address skep connects to. Default: the public one, unless there is none or a jump host is set."),
                 optional(
                         "key",
                         new Type.Text(),
-                        "Private key file, with its .pub beside it. Default: one that skep makes."));
+                        "Private key file. Default: a key that skep generates."));
     }
 
     private static Schema jump() {
         return Schema.of(
-                optional("host", new Type.Reference("host"), "Another host of the topology, reached in its own way."),
-                optional("address", new Type.Text(), "Name or IP address of a machine that is not of the topology."),
-                defaulted("port", new Type.Number(true), Values.number(22), "TCP port of its SSH server."),
-                optional("user", new Type.Text(), "Whom to log in as there. Default: the host's user."),
+                optional("host", new Type.Reference("host"), "A host of the topology to use as the jump host."),
+                optional("address", new Type.Text(), "Name or IP address of a jump host outside the topology."),
+                defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
+                optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user."),
                 optional("key", new Type.Text(), "Private key file. Default: the host's."),
-                optional("host_key", new Type.Text(), "Its public host key. Default: as ~/.ssh/known_hosts says."));
+                optional("host_key", new Type.Text(), "The jump host's public host key. Default: as listed in ~/.ssh/known_hosts."));
     }
 }

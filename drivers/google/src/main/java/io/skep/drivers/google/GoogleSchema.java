@@ -36,68 +36,68 @@ final class GoogleSchema {
     private static final Type SHARED_TEXTS = new Type.MapOf(TEXT, true);
 
     static final Schema ALL = Schema.of(
-                    optional("project", TEXT, "The project's id; else GOOGLE_CLOUD_PROJECT or the credentials' own.")
+                    optional("project", TEXT, "The project ID. Default: GOOGLE_CLOUD_PROJECT, or the project of the credentials.")
                             .replacing(),
-                    optional("zone", TEXT, "Where it runs, such as \"europe-west1-b\".")
+                    optional("zone", TEXT, "The zone, such as \"europe-west1-b\".")
                             .replacing(),
-                    optional("zones", new Type.ListOf(TEXT, true), "Zones over which hosts are spread by their names."),
+                    optional("zones", new Type.ListOf(TEXT, true), "Zones across which hosts are spread by name."),
                     defaulted(
                                     "machine_type",
                                     TEXT,
                                     Values.text(GoogleSettings.MACHINE_TYPE),
-                                    "Its processors and memory.")
+                                    "The machine type, such as \"e2-small\".")
                             .replacing(),
                     optional(
                                     "image",
                                     TEXT,
-                                    "An image by name, of image_project or as projects/PROJECT/global/images/NAME.")
+                                    "An image name in image_project, or projects/PROJECT/global/images/NAME.")
                             .replacing(),
-                    optional("image_family", TEXT, "A family of images, whose newest is taken; debian-13.")
+                    optional("image_family", TEXT, "An image family, whose newest image is used. Default: debian-13.")
                             .replacing(),
-                    optional("image_project", TEXT, "The project that has the image; debian-cloud.")
+                    optional("image_project", TEXT, "The project that owns the image. Default: debian-cloud.")
                             .replacing(),
-                    optional("network", TEXT, "The network by name or path; default.")
+                    optional("network", TEXT, "The network's name or path. Default: default.")
                             .replacing(),
-                    optional("subnetwork", TEXT, "The subnetwork by name, of the zone's region, or path.")
+                    optional("subnetwork", TEXT, "The subnetwork's name in the zone's region, or its path.")
                             .replacing(),
-                    optional("private_only", TRUTH, "Whether it has no external address.")
+                    optional("private_only", TRUTH, "Whether to omit the external address.")
                             .replacing(),
                     optional("external_address", TEXT, "A reserved external address.")
                             .replacing(),
                     optional(
                             "reach_privately",
                             TRUTH,
-                            "Whether it is reached at its private address although it has another."),
+                            "Whether skep connects to the private address even if there is an external one."),
                     optional(
                             "via",
                             new Type.Reference("host"),
-                            "Another host of the topology through which it is reached."),
-                    optional("firewall", TRUTH, "Whether skep makes firewall rules; true."),
+                            "A host of the topology to use as a jump host."),
+                    optional("firewall", TRUTH, "Whether skep creates firewall rules. Default: true."),
                     optional("ssh_from", SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
                     optional("engine_from", SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
-                    optional("open_ports", SET, "Ports open to everybody: \"80\", \"8000-8010/udp\"."),
-                    optional("tags", SET, "More network tags, for firewall rules and routes of your own."),
+                    optional("open_ports", SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
+                    optional("tags", SET, "Additional network tags, for your own firewall rules and routes."),
                     optional(
                                     "service_account",
                                     TEXT,
-                                    "E-mail address of the service account that programs on it act as; none.")
+                                    "Email address of the instance's service account. Default: none.")
                             .replacing(),
                     optional(
                                     "scopes",
                                     SET,
-                                    "What the service account may do there, as URLs or short words; cloud-platform.")
+                                    "The service account's access scopes, as URLs or short names. Default: cloud-platform.")
                             .replacing(),
-                    optional("disk", new Type.Size(), "Size of its boot disk; the image's.")
+                    optional("disk", new Type.Size(), "Size of the boot disk. Default: the image's size.")
                             .replacing(),
-                    optional("disk_type", TEXT, "Type of its boot disk; pd-balanced.")
+                    optional("disk_type", TEXT, "Type of the boot disk. Default: pd-balanced.")
                             .replacing(),
-                    optional("data_disk", new Type.Size(), "Size of a disk for what the engine keeps; none.")
+                    optional("data_disk", new Type.Size(), "Size of a separate disk for Docker's data. Default: none.")
                             .replacing(),
-                    optional("data_disk_type", TEXT, "Type of that disk; pd-balanced.")
+                    optional("data_disk_type", TEXT, "Type of the data disk. Default: pd-balanced.")
                             .replacing(),
-                    optional("spot", TRUTH, "Whether it is cheaper and may be stopped by Google at any time.")
+                    optional("spot", TRUTH, "Whether to create a Spot VM, which Google may stop at any time.")
                             .replacing(),
-                    optional("user", TEXT, "Who logs in; skep.").replacing(),
+                    optional("user", TEXT, "The SSH user. Default: skep.").replacing(),
                     optional("labels", SHARED_TEXTS, "Labels of the instance and its disks."),
                     optional(
                             "metadata",
@@ -106,7 +106,7 @@ final class GoogleSchema {
                     optional(
                             "endpoint",
                             TEXT,
-                            "Where Compute Engine answers instead of Google: an emulator, without credentials."))
+                            "URL of a Compute Engine emulator, which is used without credentials."))
             .withAliases("google-", FLAGS);
 
     private GoogleSchema() {}

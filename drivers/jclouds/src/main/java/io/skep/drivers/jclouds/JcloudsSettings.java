@@ -23,29 +23,29 @@ record JcloudsSettings(Entries written) {
     private static final Type TEXTS = new Type.ListOf(new Type.Text(), false);
 
     static final Schema SCHEMA = Schema.of(
-            required("provider", new Type.OneOf(Provider.ids()), "The cloud, as jclouds calls it.")
+            required("provider", new Type.OneOf(Provider.ids()), "The jclouds provider or API ID.")
                     .replacing(),
-            optional("endpoint", new Type.Text(), "URL of the cloud. Default: the provider's own, or its variable.")
+            optional("endpoint", new Type.Text(), "URL of the cloud's API. Default: the provider's endpoint, or its environment variable.")
                     .replacing(),
             optional("region", new Type.Text(), "Region or zone. Default: the cloud's first.")
                     .replacing(),
             required(
                             "image",
                             new Type.Text(),
-                            "Id or name of the image, or a pattern of the name such as \"debian-13*\".")
+                            "The image's ID, name, or a name pattern such as \"debian-13*\".")
                     .replacing(),
-            optional("hardware", new Type.Text(), "Id or name of the size. Default: the smallest that fits.")
+            optional("hardware", new Type.Text(), "The hardware profile's ID or name. Default: the smallest that satisfies cpus and memory.")
                     .replacing(),
-            optional("cpus", new Type.Number(true), "Least number of processors, where no hardware is written.")
+            optional("cpus", new Type.Number(true), "Minimum number of CPUs, if hardware is not set.")
                     .replacing(),
-            optional("memory", new Type.Size(), "Least memory, where no hardware is written.")
+            optional("memory", new Type.Size(), "Minimum memory, if hardware is not set.")
                     .replacing(),
-            optional("networks", TEXTS, "Ids of the networks it is in. Default: the cloud's choice."),
-            optional("security_groups", TEXTS, "Groups that are there and let skep log in; skep makes none here."),
-            defaulted("user", new Type.Text(), Values.text(USUAL_USER), "Who logs in; made where there is none such.")
+            optional("networks", TEXTS, "IDs of the networks to attach. Default: chosen by the cloud."),
+            optional("security_groups", TEXTS, "Existing security groups that allow SSH. This driver creates none."),
+            defaulted("user", new Type.Text(), Values.text(USUAL_USER), "The SSH user; created if the image lacks it.")
                     .replacing(),
-            optional("user_data", new Type.Text(), "A cloud-config or script for its first start, besides skep's own."),
-            optional("metadata", new Type.MapOf(new Type.Text(), true), "Metadata or tags, besides skep's own."));
+            optional("user_data", new Type.Text(), "A cloud-config or script for the first boot, in addition to skep's own."),
+            optional("metadata", new Type.MapOf(new Type.Text(), true), "Metadata or tags, in addition to skep's own."));
 
     Optional<String> text(String name) {
         return Values.textOf(written, name);
