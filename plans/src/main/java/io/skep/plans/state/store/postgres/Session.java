@@ -3,6 +3,8 @@ package io.skep.plans.state.store.postgres;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
@@ -92,11 +94,24 @@ final class Session {
 
     private void makeTable(Connection open) throws SQLException {
         try (Statement statement = open.createStatement()) {
-            statement.execute("CREATE SCHEMA IF NOT EXISTS " + settings.schema());
+            // Even with IF NOT EXISTS, CREATE SCHEMA needs the CREATE privilege on the database.
+            if (!schemaExists(open)) {
+                statement.execute("CREATE SCHEMA IF NOT EXISTS " + settings.schema());
+            }
             statement.execute(
                     "CREATE TABLE IF NOT EXISTS " + settings.schema() + ".kept (state text NOT NULL, name text"
                             + " COLLATE \"C\" NOT NULL, content bytea NOT NULL, since timestamptz NOT NULL DEFAULT now(),"
                             + " PRIMARY KEY (state, name))");
+        }
+    }
+
+    private boolean schemaExists(Connection open) throws SQLException {
+        try (PreparedStatement statement =
+                open.prepareStatement("SELECT 1 FROM pg_catalog.pg_namespace WHERE nspname = ?")) {
+            statement.setString(1, settings.schema());
+            try (ResultSet rows = statement.executeQuery()) {
+                return rows.next();
+            }
         }
     }
 
@@ -106,9 +121,8 @@ final class Session {
         if (code.startsWith("42") || code.startsWith("28") || code.startsWith("3D") || code.startsWith("0A")) {
             throw new UserError(
                     "The database of the state, " + settings.place() + ", refused: " + message(failed)
-                            + ". Look at PGUSER, PGPASSWORD and the user's rights: skep makes the schema "
-                            + settings.schema()
-                            + " where it is missing.",
+                            + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema "
+                            + settings.schema() + ", or CREATE on the database if that schema does not exist.",
                     failed);
         }
         return new IOException(message(failed), failed);

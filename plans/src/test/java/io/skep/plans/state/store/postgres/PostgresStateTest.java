@@ -16,6 +16,7 @@ import io.skep.plans.state.store.StateStoreContract;
 import io.skep.plans.state.store.remote.CuttingProxy;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,5 +88,25 @@ class PostgresStateTest extends StateStoreContract {
                 store().lock("apply", Duration.ofMinutes(5)).close();
             }
         }
+    }
+
+    @Test
+    void the_owner_of_a_prepared_schema_needs_no_privilege_on_the_database() throws Exception {
+        PostgresSettings settings =
+                new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/postgres", "prepared", state);
+        Session admin = new Session(
+                settings, PostgresSettings.properties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
+        admin.done(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                return statement.execute(
+                        "CREATE USER deploy PASSWORD 'fixture'; CREATE SCHEMA prepared AUTHORIZATION deploy");
+            }
+        });
+        admin.close();
+        PostgresDepot depot = new PostgresDepot(settings, Map.of("PGUSER", "deploy", "PGPASSWORD", "fixture"));
+
+        assertThat(depot.add("state-0.json", new byte[0])).isTrue();
+        depot.clear();
+        assertThat(depot.names("")).isEmpty();
     }
 }
