@@ -70,7 +70,7 @@ final class CommandLines {
         subcommands.forEach(each -> skep.addSubcommand(each.name(), each.make().get()));
         skep.getSubcommands().values().forEach(TerraformHabits::acceptDisplayFlags);
         HelpLayout.apply(skep);
-return skep.setOverwrittenOptionsAllowed(true)
+        return skep.setOverwrittenOptionsAllowed(true)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)

@@ -1,34 +1,46 @@
 package io.skep.cli;
 
 import picocli.CommandLine;
-
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Lays out the help: commands in groups with one line each, and each command's footer as its examples. */
 final class HelpLayout {
-private HelpLayout() {}
+    private HelpLayout() {}
 
-static void apply(CommandLine skep) {
-applyHeadings(skep);
-skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
-skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> groups());
-skep.getCommandSpec().usageMessage().footerHeading("%n").footer("Run skep COMMAND -help for a command's options and examples.");
-}
+    static void apply(CommandLine skep) {
+        applyHeadings(skep);
+        skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        skep.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> groups());
+        skep.getCommandSpec()
+                .usageMessage()
+                .footerHeading("%n")
+                .footer("Run skep COMMAND -help for a command's options and examples.");
+    }
 
-private static void applyHeadings(CommandLine command) {
-command.getCommandSpec().usageMessage().abbreviateSynopsis(true).descriptionHeading("%n").parameterListHeading("%nArguments:%n").optionListHeading("%nOptions:%n").commandListHeading("%nCommands:%n").footerHeading("%nExamples:%n");
-command.getSubcommands().values().forEach(HelpLayout::applyHeadings);
-}
+    private static void applyHeadings(CommandLine command) {
+        command.getCommandSpec()
+                .usageMessage()
+                .abbreviateSynopsis(true)
+                .descriptionHeading("%n")
+                .parameterListHeading("%nArguments:%n")
+                .optionListHeading("%nOptions:%n")
+                .commandListHeading("%nCommands:%n")
+                .footerHeading("%nExamples:%n");
+        command.getSubcommands().values().forEach(HelpLayout::applyHeadings);
+    }
 
-private static String groups() {
-StringBuilder text = new StringBuilder();
-for (Subcommands.Group group : Subcommands.GROUPS) {
-text.append('\n').append(group.heading()).append(":\n");
-for (Subcommands.Subcommand command : group.commands()) {
-String summary = CommandLine.Model.CommandSpec.forAnnotatedObject(command.make().get()).usageMessage().description()[0];
-text.append("  %-14s%s\n".formatted(command.name(), summary));
-}
-}
-return text.toString();
-}
+    private static String groups() {
+        StringBuilder text = new StringBuilder();
+        for (Subcommands.Group group : Subcommands.GROUPS) {
+            text.append('\n').append(group.heading()).append(":\n");
+            for (Subcommands.Subcommand command : group.commands()) {
+                String summary = CommandLine.Model.CommandSpec.forAnnotatedObject(
+                                command.make().get())
+                        .usageMessage()
+                        .description()[0];
+                text.append("  %-14s%s\n".formatted(command.name(), summary));
+            }
+        }
+        return text.toString();
+    }
 }

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * has in the cluster (swarm's). No room knows the other two; here they meet.
  */
 final class HostBlock implements BlockType {
-    private static final Attribute NAME =
-            Attribute.optional("name", new Type.Text(), "The host's name. Default: its for_each key, or the block's label.");
+    private static final Attribute NAME = Attribute.optional(
+            "name", new Type.Text(), "The host's name. Default: its for_each key, or the block's label.");
 
     private final boolean simulated;
     private final Schema schema = Schema.of(NAME)

@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "skep",
-        description = "Provision Docker Swarm clusters from one declarative topology: hosts, engines, swarm and services.",
+        description =
+                "Provision Docker Swarm clusters from one declarative topology: hosts, engines, swarm and services.",
         synopsisSubcommandLabel = "COMMAND",
         subcommandsRepeatable = false)
 public final class Skep {

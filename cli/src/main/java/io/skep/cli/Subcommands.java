@@ -50,12 +50,76 @@ final class Subcommands {
     /** A name, and the factory of its picocli command. */
     record Subcommand(String name, Supplier<Object> make) {}
 
-/** Commands that the help lists under one heading. */
-record Group(String heading, List<Subcommand> commands) {}
+    /** Commands that the help lists under one heading. */
+    record Group(String heading, List<Subcommand> commands) {}
 
-static final List<Group> GROUPS = List.of(new Group("Main workflow", List.of(new Subcommand("init", InitCommand::new), new Subcommand("validate", ValidateCommand::new), new Subcommand("plan", PlanCommand::new), new Subcommand("apply", ApplyCommand::new), new Subcommand("destroy", DestroyCommand::new))), new Group("Inspect the cluster", List.of(new Subcommand("status", StatusCommand::new), new Subcommand("ps", PsCommand::new), new Subcommand("logs", LogsCommand::new), new Subcommand("output", OutputCommand::new), new Subcommand("show", ShowCommand::new), new Subcommand("doctor", DoctorCommand::new), new Subcommand("audit", AuditCommand::new))), new Group("Operate hosts and services", List.of(new Subcommand("ssh", SshCommand::new), new Subcommand("scp", ScpCommand::new), new Subcommand("exec", ExecCommand::new), new Subcommand("drain", DrainCommand::new), new Subcommand("activate", ActivateCommand::new), new Subcommand("rebalance", RebalanceCommand::new), new Subcommand("stop", StopCommand::new), new Subcommand("start", StartCommand::new), new Subcommand("restart", RestartCommand::new), new Subcommand("swarm", SwarmCommand::new))), new Group("Write a topology", List.of(new Subcommand("explain", ExplainCommand::new), new Subcommand("fmt", FmtCommand::new), new Subcommand("test", TestCommand::new), new Subcommand("console", ConsoleCommand::new), new Subcommand("graph", GraphCommand::new), new Subcommand("import", ImportCommand::new), new Subcommand("adopt", AdoptCommand::new), new Subcommand("bundle", BundleCommand::new))), new Group("Manage the state", List.of(new Subcommand("state", StateCommand::new), new Subcommand("workspace", WorkspaceCommand::new), new Subcommand("lock", LockCommand::new), new Subcommand("force-unlock", ForceUnlockCommand::new), new Subcommand("recover", RecoverCommand::new), new Subcommand("orphans", OrphansCommand::new))), new Group("Connect the Docker CLI", List.of(new Subcommand("env", EnvCommand::new), new Subcommand("config", ConfigCommand::new), new Subcommand("context", ContextCommand::new))), new Group("Other commands", List.of(new Subcommand("machine", MachineWords::new), new Subcommand("completion", CompletionCommand::new), new Subcommand("version", VersionCommand::new))));
+    static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Main workflow",
+                    List.of(
+                            new Subcommand("init", InitCommand::new),
+                            new Subcommand("validate", ValidateCommand::new),
+                            new Subcommand("plan", PlanCommand::new),
+                            new Subcommand("apply", ApplyCommand::new),
+                            new Subcommand("destroy", DestroyCommand::new))),
+            new Group(
+                    "Inspect the cluster",
+                    List.of(
+                            new Subcommand("status", StatusCommand::new),
+                            new Subcommand("ps", PsCommand::new),
+                            new Subcommand("logs", LogsCommand::new),
+                            new Subcommand("output", OutputCommand::new),
+                            new Subcommand("show", ShowCommand::new),
+                            new Subcommand("doctor", DoctorCommand::new),
+                            new Subcommand("audit", AuditCommand::new))),
+            new Group(
+                    "Operate hosts and services",
+                    List.of(
+                            new Subcommand("ssh", SshCommand::new),
+                            new Subcommand("scp", ScpCommand::new),
+                            new Subcommand("exec", ExecCommand::new),
+                            new Subcommand("drain", DrainCommand::new),
+                            new Subcommand("activate", ActivateCommand::new),
+                            new Subcommand("rebalance", RebalanceCommand::new),
+                            new Subcommand("stop", StopCommand::new),
+                            new Subcommand("start", StartCommand::new),
+                            new Subcommand("restart", RestartCommand::new),
+                            new Subcommand("swarm", SwarmCommand::new))),
+            new Group(
+                    "Write a topology",
+                    List.of(
+                            new Subcommand("explain", ExplainCommand::new),
+                            new Subcommand("fmt", FmtCommand::new),
+                            new Subcommand("test", TestCommand::new),
+                            new Subcommand("console", ConsoleCommand::new),
+                            new Subcommand("graph", GraphCommand::new),
+                            new Subcommand("import", ImportCommand::new),
+                            new Subcommand("adopt", AdoptCommand::new),
+                            new Subcommand("bundle", BundleCommand::new))),
+            new Group(
+                    "Manage the state",
+                    List.of(
+                            new Subcommand("state", StateCommand::new),
+                            new Subcommand("workspace", WorkspaceCommand::new),
+                            new Subcommand("lock", LockCommand::new),
+                            new Subcommand("force-unlock", ForceUnlockCommand::new),
+                            new Subcommand("recover", RecoverCommand::new),
+                            new Subcommand("orphans", OrphansCommand::new))),
+            new Group(
+                    "Connect the Docker CLI",
+                    List.of(
+                            new Subcommand("env", EnvCommand::new),
+                            new Subcommand("config", ConfigCommand::new),
+                            new Subcommand("context", ContextCommand::new))),
+            new Group(
+                    "Other commands",
+                    List.of(
+                            new Subcommand("machine", MachineWords::new),
+                            new Subcommand("completion", CompletionCommand::new),
+                            new Subcommand("version", VersionCommand::new))));
 
-static final List<Subcommand> ALL = GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
+    static final List<Subcommand> ALL =
+            GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
     private Subcommands() {}
 

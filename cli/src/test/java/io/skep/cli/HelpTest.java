@@ -1,62 +1,93 @@
 package io.skep.cli;
 
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.skep.cli.command.Surroundings;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import picocli.CommandLine;
 
 class HelpTest {
-@Test void the_overview_has_one_line_for_each_command_and_the_main_workflow_first() {
-List<String> lines = skep().getUsageMessage(CommandLine.Help.Ansi.OFF).lines().toList();
-List<String> commands = lines.subList(lines.indexOf("Main workflow:"), lines.size()).stream().filter(line -> line.startsWith("  ")).toList();
-assertThat(commands).extracting(line -> line.strip().split(" ", 2)[0]).startsWith("init", "validate", "plan", "apply", "destroy").containsExactlyElementsOf(Subcommands.names());
-assertThat(commands).allMatch(line -> line.length() <= 80);
-}
+    @Test
+    void the_overview_has_one_line_for_each_command_and_the_main_workflow_first() {
+        List<String> lines =
+                skep().getUsageMessage(CommandLine.Help.Ansi.OFF).lines().toList();
+        List<String> commands = lines.subList(lines.indexOf("Main workflow:"), lines.size()).stream()
+                .filter(line -> line.startsWith("  "))
+                .toList();
+        assertThat(commands)
+                .extracting(line -> line.strip().split(" ", 2)[0])
+                .startsWith("init", "validate", "plan", "apply", "destroy")
+                .containsExactlyElementsOf(Subcommands.names());
+        assertThat(commands).allMatch(line -> line.length() <= 80);
+    }
 
-@TestFactory Stream<DynamicTest> every_command_has_examples_that_it_accepts() {
-return descendants(skep()).map(command -> DynamicTest.dynamicTest(command.getCommandSpec().qualifiedName(), () -> {
-String[] examples = command.getCommandSpec().usageMessage().footer();
-assertThat(examples).isNotEmpty().allMatch(example -> example.contains(command.getCommandSpec().qualifiedName()));
-for (String example : examples) {
-List<String> arguments = List.of(example.substring(example.indexOf("skep ") + 5).replace("'", "").split(" ", -1));
-assertThat(skep().parseArgs(Arguments.normalise(arguments).toArray(String[]::new)).hasSubcommand()).isTrue();
-}
-}));
-}
+    @TestFactory
+    Stream<DynamicTest> every_command_has_examples_that_it_accepts() {
+        return descendants(skep())
+                .map(command -> DynamicTest.dynamicTest(command.getCommandSpec().qualifiedName(), () -> {
+                    String[] examples = command.getCommandSpec().usageMessage().footer();
+                    assertThat(examples)
+                            .isNotEmpty()
+                            .allMatch(example ->
+                                    example.contains(command.getCommandSpec().qualifiedName()));
+                    for (String example : examples) {
+                        List<String> arguments = List.of(example.substring(example.indexOf("skep ") + 5)
+                                .replace("'", "")
+                                .split(" ", -1));
+                        assertThat(skep().parseArgs(
+                                                Arguments.normalise(arguments).toArray(String[]::new))
+                                        .hasSubcommand())
+                                .isTrue();
+                    }
+                }));
+    }
 
-/** {@code -Dskep.docs=write} regenerates the page. */
-@Test void the_command_reference_is_the_help() throws IOException {
-String reference = descendants(skep()).map(command -> {
-String name = command.getCommandSpec().qualifiedName();
-command.setUsageHelpAutoWidth(false).setUsageHelpWidth(120);
-return "\n%s %s\n\n```text\n%s```\n".formatted("#".repeat(name.split(" ", -1).length), name, command.getUsageMessage(CommandLine.Help.Ansi.OFF));
-}).collect(Collectors.joining("", """
+    /** {@code -Dskep.docs=write} regenerates the page. */
+    @Test
+    void the_command_reference_is_the_help() throws IOException {
+        String reference = descendants(skep())
+                .map(command -> {
+                    String name = command.getCommandSpec().qualifiedName();
+                    command.setUsageHelpAutoWidth(false).setUsageHelpWidth(120);
+                    return "\n%s %s\n\n```text\n%s```\n"
+                            .formatted(
+                                    "#".repeat(name.split(" ", -1).length),
+                                    name,
+                                    command.getUsageMessage(CommandLine.Help.Ansi.OFF));
+                })
+                .collect(Collectors.joining("", """
         # Command reference
 
         Generated from `skep COMMAND -help`. Every flag may be written with one dash or two, and `-chdir=DIR` before the command runs it in another directory.
         """, ""));
-Path page = Path.of(System.getProperty("skep.home"), "docs", "cli.md");
-if ("write".equals(System.getProperty("skep.docs"))) { Files.writeString(page, reference); }
-assertThat(Files.readString(page)).as("regenerate it with -Dskep.docs=write").isEqualTo(reference);
-}
+        Path page = Path.of(System.getProperty("skep.home"), "docs", "cli.md");
+        if ("write".equals(System.getProperty("skep.docs"))) {
+            Files.writeString(page, reference);
+        }
+        assertThat(Files.readString(page))
+                .as("regenerate it with -Dskep.docs=write")
+                .isEqualTo(reference);
+    }
 
-/** {@code skep machine} has docker-machine's parser and help. */
-private static Stream<CommandLine> descendants(CommandLine command) {
-return command.getSubcommands().values().stream().filter(child -> !child.getCommandName().equals("machine")).flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
-}
+    /** {@code skep machine} has docker-machine's parser and help. */
+    private static Stream<CommandLine> descendants(CommandLine command) {
+        return command.getSubcommands().values().stream()
+                .filter(child -> !child.getCommandName().equals("machine"))
+                .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+    }
 
-private static CommandLine skep() {
-PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-return new CommandLines(Surroundings.ours(discarded, discarded)).whole();
-}
+    private static CommandLine skep() {
+        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        return new CommandLines(Surroundings.ours(discarded, discarded)).whole();
+    }
 }

@@ -29,7 +29,10 @@ record HostSpec(String driver, String name, Entries settings) {
                     .replacing(),
             Attribute.optional("access", anything(), "The driver settings that define how to connect to it."),
             Attribute.defaulted(
-                    "ready", new Type.Bool(), Values.bool(true), "Whether the host is running, fully created and in the state."));
+                    "ready",
+                    new Type.Bool(),
+                    Values.bool(true),
+                    "Whether the host is running, fully created and in the state."));
 
     private static Type anything() {
         return new Type.MapOf(new Type.Anything(), false);

@@ -20,7 +20,11 @@ import picocli.CommandLine.Parameters;
 /** Has nodes take tasks that were drained or paused. */
 @Command(
         name = "activate",
-        description = {"Let drained hosts receive tasks again.", "Running tasks do not move back: use skep rebalance for that."}, footer = "  skep activate worker-1")
+        description = {
+            "Let drained hosts receive tasks again.",
+            "Running tasks do not move back: use skep rebalance for that."
+        },
+        footer = "  skep activate worker-1")
 public final class ActivateCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

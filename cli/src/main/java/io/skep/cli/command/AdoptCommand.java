@@ -15,7 +15,11 @@ import picocli.CommandLine.Option;
 /** Writes a topology for a swarm that was made by hand. Only looks at hosts; writes files of the topology's folder. */
 @Command(
         name = "adopt",
-        description = {"Generate a topology that imports an existing swarm.", "Uses the hosts of the topology in this directory, or discovers them from a manager's address."}, footer = "  skep adopt -address=192.0.2.10 -user=admin")
+        description = {
+            "Generate a topology that imports an existing swarm.",
+            "Uses the hosts of the topology in this directory, or discovers them from a manager's address."
+        },
+        footer = "  skep adopt -address=192.0.2.10 -user=admin")
 public final class AdoptCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -26,11 +30,7 @@ public final class AdoptCommand implements Callable<Integer> {
             description = "A manager, through which the other nodes are discovered. Repeatable.")
     private final List<String> addresses = new ArrayList<>();
 
-    @Option(
-            names = "--user",
-            defaultValue = "root",
-            paramLabel = "USER",
-            description = "The SSH user. Default: root.")
+    @Option(names = "--user", defaultValue = "root", paramLabel = "USER", description = "The SSH user. Default: root.")
     private String user = "root";
 
     @Option(
@@ -39,11 +39,7 @@ public final class AdoptCommand implements Callable<Integer> {
             description = "The SSH private key. Default: the keys of the SSH agent.")
     private @Nullable String key;
 
-    @Option(
-            names = "--port",
-            defaultValue = "22",
-            paramLabel = "N",
-            description = "The SSH port. Default: 22.")
+    @Option(names = "--port", defaultValue = "22", paramLabel = "N", description = "The SSH port. Default: 22.")
     private int port;
 
     @Option(

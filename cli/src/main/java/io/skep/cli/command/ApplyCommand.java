@@ -13,7 +13,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Makes the cluster what the topology says, or carries out a saved plan. */
-@Command(name = "apply", description = {"Create or update the cluster to match the topology.", "Shows a plan and asks for approval, unless a saved plan is given. An interrupted apply resumes when you run it again."}, footer = {"  skep apply", "  skep apply next.plan", "  skep apply -replace='host.worker[0]'"})
+@Command(
+        name = "apply",
+        description = {
+            "Create or update the cluster to match the topology.",
+            "Shows a plan and asks for approval, unless a saved plan is given. An interrupted apply resumes when you run it again."
+        },
+        footer = {"  skep apply", "  skep apply next.plan", "  skep apply -replace='host.worker[0]'"})
 public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -11,7 +11,11 @@ import picocli.CommandLine.Option;
 /** Judges the topology's hosts by the CIS Docker Benchmark. Changes nothing on them. */
 @Command(
         name = "audit",
-        description = {"Check the hosts against the CIS Docker Benchmark.", "Changes nothing. Exits with 1 if a check fails or a host is unreachable. engine { hardening = \"cis\" } applies the settings that are compatible with a swarm."}, footer = "  skep audit -failed")
+        description = {
+            "Check the hosts against the CIS Docker Benchmark.",
+            "Changes nothing. Exits with 1 if a check fails or a host is unreachable. engine { hardening = \"cis\" } applies the settings that are compatible with a swarm."
+        },
+        footer = "  skep audit -failed")
 public final class AuditCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

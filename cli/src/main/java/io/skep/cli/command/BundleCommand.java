@@ -30,7 +30,11 @@ import picocli.CommandLine.ParentCommand;
 /** Packs all that a topology's hosts need without a network into one file. Looks at no host. */
 @Command(
         name = "bundle",
-        description = {"Pack an engine and images for hosts with no network.", "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."}, footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")
+        description = {
+            "Pack an engine and images for hosts with no network.",
+            "Hosts install from the bundle with engine { source = \"bundle\" bundle { file } }."
+        },
+        footer = "  skep bundle -archive=docker-28.5.2.tgz -out=site.skepbundle")
 public final class BundleCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

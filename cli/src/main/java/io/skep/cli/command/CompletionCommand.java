@@ -10,7 +10,8 @@ import picocli.CommandLine.ParentCommand;
 /** Prints what makes a shell complete skep's words. */
 @Command(
         name = "completion",
-        description = {"Print a completion script for bash and zsh.", "Load it with: source <(skep completion)"}, footer = "  skep completion")
+        description = {"Print a completion script for bash and zsh.", "Load it with: source <(skep completion)"},
+        footer = "  skep completion")
 public final class CompletionCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -14,13 +14,17 @@ import picocli.CommandLine.ParentCommand;
 /** Prints the options with which {@code docker} speaks with a host's engine over TLS. Reads the record only. */
 @Command(
         name = "config",
-        description = "Print docker flags that connect to an engine over TLS.", footer = "  skep config manager-1")
+        description = "Print docker flags that connect to an engine over TLS.",
+        footer = "  skep config manager-1")
 public final class ConfigCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
     @Option(

@@ -34,7 +34,10 @@ import picocli.CommandLine.ParentCommand;
  * Answers expressions, one a line, about the topology and what is recorded of it. Looks at no host. Ends with the input,
  * or with {@code exit}; a failed expression in a pipe ends it with 1.
  */
-@Command(name = "console", description = {"Evaluate expressions interactively.", "Reads one expression per line from standard input."}, footer = "  skep console -var workers=5")
+@Command(
+        name = "console",
+        description = {"Evaluate expressions interactively.", "Reads one expression per line from standard input."},
+        footer = "  skep console -var workers=5")
 public final class ConsoleCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -9,7 +9,8 @@ import picocli.CommandLine.Spec;
 /** The family of commands about contexts of the {@code docker} command. */
 @Command(
         name = "context",
-        description = "Manage Docker contexts for engines with TLS.", footer = "  skep context create manager-1",
+        description = "Manage Docker contexts for engines with TLS.",
+        footer = "  skep context create manager-1",
         subcommands = {ContextCreateCommand.class, ContextRmCommand.class})
 public final class ContextCommand implements Callable<Integer> {
     @Spec

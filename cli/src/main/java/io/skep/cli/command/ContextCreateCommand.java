@@ -16,13 +16,17 @@ import picocli.CommandLine.Spec;
 /** Makes a context; each apply lets it follow what is renewed, and removes it with its engine. */
 @Command(
         name = "create",
-        description = {"Create a Docker context for a host's engine.", "Each apply keeps the context up to date."}, footer = "  skep context create manager-1 -name=production")
+        description = {"Create a Docker context for a host's engine.", "Each apply keeps the context up to date."},
+        footer = "  skep context create manager-1 -name=production")
 public final class ContextCreateCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The name of the context. Default: TOPOLOGY-HOST.")

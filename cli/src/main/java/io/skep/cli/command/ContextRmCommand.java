@@ -9,7 +9,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Removes a context that skep made. */
-@Command(name = "rm", description = "Remove a Docker context that skep created.", footer = "  skep context rm production")
+@Command(
+        name = "rm",
+        description = "Remove a Docker context that skep created.",
+        footer = "  skep context rm production")
 public final class ContextRmCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -6,7 +6,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Takes down everything that skep made in this folder: a plan whose wanted set is empty. */
-@Command(name = "destroy", description = {"Destroy everything in the state.", "Shows a plan and asks for approval."}, footer = "  skep destroy")
+@Command(
+        name = "destroy",
+        description = {"Destroy everything in the state.", "Shows a plan and asks for approval."},
+        footer = "  skep destroy")
 public final class DestroyCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

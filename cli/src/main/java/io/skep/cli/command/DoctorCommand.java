@@ -10,7 +10,11 @@ import picocli.CommandLine.Option;
 /** Looks the topology's hosts over: each alone, and the ports from each to each other. Changes nothing on them. */
 @Command(
         name = "doctor",
-        description = {"Diagnose hosts, their network, and the swarm.", "Checks ports between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."}, footer = {"  skep doctor", "  skep doctor -no-ports -json"})
+        description = {
+            "Diagnose hosts, their network, and the swarm.",
+            "Checks ports between hosts, clocks, disks, address pools, MTU, DNS, kernels, engines, nodes and services. Changes nothing. Exits with 1 if it finds an error."
+        },
+        footer = {"  skep doctor", "  skep doctor -no-ports -json"})
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -27,7 +27,11 @@ import picocli.CommandLine.Parameters;
 /** Takes the tasks off nodes while every service keeps as many as it has. */
 @Command(
         name = "drain",
-        description = {"Move all tasks off hosts, one host at a time.", "Waits until the tasks run elsewhere. Exits with 8 and leaves the host active if a service would lose tasks."}, footer = "  skep drain worker-1")
+        description = {
+            "Move all tasks off hosts, one host at a time.",
+            "Waits until the tasks run elsewhere. Exits with 8 and leaves the host active if a service would lose tasks."
+        },
+        footer = "  skep drain worker-1")
 public final class DrainCommand implements Callable<Integer> {
     private static final Set<String> SURGES = Set.of("start-first", "all", "none");
 
@@ -40,7 +44,8 @@ public final class DrainCommand implements Callable<Integer> {
     @Option(
             names = "--surge",
             paramLabel = "WHICH",
-            description = "Which services start extra tasks before the drain: start-first (those with that update order), all or none. Default: the swarm's upgrade.surge.")
+            description =
+                    "Which services start extra tasks before the drain: start-first (those with that update order), all or none. Default: the swarm's upgrade.surge.")
     private @Nullable String surge;
 
     @Option(names = "--force", description = "Drain even if services lose tasks.")

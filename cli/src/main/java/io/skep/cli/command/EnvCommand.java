@@ -16,13 +16,20 @@ import picocli.CommandLine.ParentCommand;
 /** Prints what a shell is to be told so that {@code docker} speaks with a host's engine over TLS. Reads the record only. */
 @Command(
         name = "env",
-        description = {"Print variables that connect docker to an engine over TLS.", "Load them with: eval \"$(skep env HOST)\""}, footer = "  skep env manager-1")
+        description = {
+            "Print variables that connect docker to an engine over TLS.",
+            "Load them with: eval \"$(skep env HOST)\""
+        },
+        footer = "  skep env manager-1")
 public final class EnvCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
-    @Parameters(arity = "0..1", paramLabel = "HOST", description = "Host name or resource address. Optional if only one engine has TLS.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
     private @Nullable String host;
 
     @Option(

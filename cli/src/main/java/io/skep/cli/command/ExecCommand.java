@@ -27,7 +27,11 @@ import picocli.CommandLine.Parameters;
 /** Runs a command on hosts over SSH, or in the container of one task of a service. */
 @picocli.CommandLine.Command(
         name = "exec",
-        description = {"Run a command on hosts, or in a service's container.", "On hosts it runs as root, on several at once, without a shell: use -- sh -c '...' for one. Exits with 1 if it fails anywhere or a host is unreachable."}, footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
+        description = {
+            "Run a command on hosts, or in a service's container.",
+            "On hosts it runs as root, on several at once, without a shell: use -- sh -c '...' for one. Exits with 1 if it fails anywhere or a host is unreachable."
+        },
+        footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
 public final class ExecCommand implements Callable<Integer> {
     /** Until the user breaks it off. */
     private static final Duration LIMIT = Duration.ofDays(365);
@@ -38,8 +42,7 @@ public final class ExecCommand implements Callable<Integer> {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description =
-                    "Run on this host; with -service, in a task on this host. Repeatable.")
+            description = "Run on this host; with -service, in a task on this host. Repeatable.")
     private final List<String> named = new ArrayList<>();
 
     @Option(names = "--all", description = "Run on every host in the state.")

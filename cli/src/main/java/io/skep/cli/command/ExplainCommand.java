@@ -21,8 +21,8 @@ import picocli.CommandLine.ParentCommand;
 /** Describes the blocks and fields of a topology. Reads no topology and contacts no host. */
 @Command(
         name = "explain",
-        description =
-                "Describe the blocks and fields of a topology.", footer = {"  skep explain service.update", "  skep explain host.driver.aws"})
+        description = "Describe the blocks and fields of a topology.",
+        footer = {"  skep explain service.update", "  skep explain host.driver.aws"})
 public final class ExplainCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

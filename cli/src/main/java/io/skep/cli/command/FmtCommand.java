@@ -22,7 +22,8 @@ import picocli.CommandLine.ParentCommand;
 /** Lays out files of the language, changing only white space. A file with a syntax error stays as it is. */
 @Command(
         name = "fmt",
-        description = {"Format *.hcl and *.skepvars files.", "Changes only white space."}, footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
+        description = {"Format *.hcl and *.skepvars files.", "Changes only white space."},
+        footer = {"  skep fmt", "  skep fmt -check -diff -recursive"})
 public final class FmtCommand implements Callable<Integer> {
     private static final String INPUT = "-";
 
@@ -33,7 +34,8 @@ public final class FmtCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE|DIR|-",
-            description = "What to format; - formats standard input to standard output. Default: the working directory.")
+            description =
+                    "What to format; - formats standard input to standard output. Default: the working directory.")
     private List<String> targets = new ArrayList<>();
 
     @Option(names = "--check", description = "Write nothing, and exit with 3 if a file is not formatted.")

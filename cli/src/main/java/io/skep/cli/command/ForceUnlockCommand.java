@@ -17,8 +17,11 @@ import picocli.CommandLine.ParentCommand;
 /** Breaks the lock of a run that will never give it up. */
 @Command(
         name = "force-unlock",
-        description =
-                {"Release a stale lock on the state.", "If the run that held the lock is still alive, it can no longer write to the state."}, footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
+        description = {
+            "Release a stale lock on the state.",
+            "If the run that held the lock is still alive, it can no longer write to the state."
+        },
+        footer = "  skep force-unlock 3f0c6f3e-0000-4000-8000-00000000ca75")
 public final class ForceUnlockCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

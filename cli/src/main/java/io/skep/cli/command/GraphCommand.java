@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Draws what needs what. Looks at no host. */
-@Command(name = "graph", description = "Draw the dependencies of resources or of a plan's steps.", footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
+@Command(
+        name = "graph",
+        description = "Draw the dependencies of resources or of a plan's steps.",
+        footer = {"  skep graph -type=svg", "  skep graph -plan=next.plan"})
 public final class GraphCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

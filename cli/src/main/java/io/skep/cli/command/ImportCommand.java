@@ -16,18 +16,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Takes up one thing that is there already: from then on skep looks after it. Nothing is changed on it. */
-@Command(name = "import", description = {"Bring an existing resource under skep's management.", "The resource itself is not changed."}, footer = "  skep import service.web web")
+@Command(
+        name = "import",
+        description = {"Bring an existing resource under skep's management.", "The resource itself is not changed."},
+        footer = "  skep import service.web web")
 public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Parameters(index = "0", paramLabel = "ADDRESS", description = "The resource's address in the topology, such as host.web.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ADDRESS",
+            description = "The resource's address in the topology, such as host.web.")
     private String address = "";
 
-    @Parameters(
-            index = "1",
-            paramLabel = "ID",
-            description = "The resource's own name, ID or network address.")
+    @Parameters(index = "1", paramLabel = "ID", description = "The resource's own name, ID or network address.")
     private String id = "";
 
     @Override

@@ -28,7 +28,16 @@ import picocli.CommandLine.Spec;
 /** Writes a first topology: an example, or one for existing machines. Connects to no machine and overwrites no file. */
 @Command(
         name = "init",
-        description = {"Write a topology, from an example or for existing hosts.", "Unlike Terraform, skep needs no init before plan. It connects to no host and overwrites no file. An example adds its patterns to .gitignore."}, footer = {"  skep init -example quickstart", "  skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2", "  skep init -ansible inventory.ini", "  vagrant ssh-config | skep init -vagrant -"})
+        description = {
+            "Write a topology, from an example or for existing hosts.",
+            "Unlike Terraform, skep needs no init before plan. It connects to no host and overwrites no file. An example adds its patterns to .gitignore."
+        },
+        footer = {
+            "  skep init -example quickstart",
+            "  skep init ssh://ann@192.0.2.1 ssh://ann@192.0.2.2",
+            "  skep init -ansible inventory.ini",
+            "  vagrant ssh-config | skep init -vagrant -"
+        })
 public final class InitCommand implements Callable<Integer> {
     private static final int MANY = 3;
 

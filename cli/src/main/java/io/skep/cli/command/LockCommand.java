@@ -9,7 +9,8 @@ import picocli.CommandLine.Spec;
 /** The family of commands about the lock on the state. */
 @Command(
         name = "lock",
-        description = "Inspect the lock on the state.", footer = "  skep lock show",
+        description = "Inspect the lock on the state.",
+        footer = "  skep lock show",
         subcommands = {LockShowCommand.class})
 public final class LockCommand implements Callable<Integer> {
     @Spec

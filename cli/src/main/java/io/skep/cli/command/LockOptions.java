@@ -18,8 +18,7 @@ final class LockOptions {
             defaultValue = "true",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description =
-                    "Whether to lock the state. Use false only if no other run can be using it.")
+            description = "Whether to lock the state. Use false only if no other run can be using it.")
     private boolean lock;
 
     @Option(

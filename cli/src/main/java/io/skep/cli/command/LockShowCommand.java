@@ -24,7 +24,8 @@ import picocli.CommandLine.Spec;
 /** Shows who holds the lock. Does not wait for it. */
 @Command(
         name = "show",
-        description = "Show who holds the lock, and whether that run is alive.", footer = "  skep lock show -json")
+        description = "Show who holds the lock, and whether that run is alive.",
+        footer = "  skep lock show -json")
 public final class LockShowCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -22,7 +22,11 @@ import picocli.CommandLine.Parameters;
 /** What the tasks of a service print. Takes no lock and changes nothing. */
 @Command(
         name = "logs",
-        description = {"Show the logs of a service's tasks.", "Each line is prefixed with its task and host. A task's standard error goes to standard error."}, footer = "  skep logs web -follow -tail=20")
+        description = {
+            "Show the logs of a service's tasks.",
+            "Each line is prefixed with its task and host. A task's standard error goes to standard error."
+        },
+        footer = "  skep logs web -follow -tail=20")
 public final class LogsCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

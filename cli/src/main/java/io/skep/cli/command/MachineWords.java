@@ -13,8 +13,8 @@ import picocli.CommandLine.ParentCommand;
  */
 @Command(
         name = "machine",
-        description =
-                "Run docker-machine commands on a separate machine store.", footer = "  skep machine ls")
+        description = "Run docker-machine commands on a separate machine store.",
+        footer = "  skep machine ls")
 public final class MachineWords implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -22,7 +22,11 @@ import picocli.CommandLine.Option;
 /** Finds hosts that bear the topology's name and are in no state that is kept here, and takes down those of a lost one. */
 @Command(
         name = "orphans",
-        description = {"List hosts of this topology that are not in the state.", "They belong to a lost state, or to the state of another directory."}, footer = "  skep orphans")
+        description = {
+            "List hosts of this topology that are not in the state.",
+            "They belong to a lost state, or to the state of another directory."
+        },
+        footer = "  skep orphans")
 public final class OrphansCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

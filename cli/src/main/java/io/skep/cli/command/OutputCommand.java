@@ -22,7 +22,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Prints outputs as they were after the last apply. */
-@Command(name = "output", description = "Show the output values of the last apply.", footer = {"  skep output", "  skep output -raw manager"})
+@Command(
+        name = "output",
+        description = "Show the output values of the last apply.",
+        footer = {"  skep output", "  skep output -raw manager"})
 public final class OutputCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

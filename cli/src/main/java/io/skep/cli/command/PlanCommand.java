@@ -18,15 +18,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows what apply would do. Changes nothing. */
-@Command(name = "plan", description = "Show the changes that apply would make.", footer = {"  skep plan", "  skep plan -out=next.plan"})
+@Command(
+        name = "plan",
+        description = "Show the changes that apply would make.",
+        footer = {"  skep plan", "  skep plan -out=next.plan"})
 public final class PlanCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Save the plan, so that skep apply FILE makes exactly these changes.")
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Save the plan, so that skep apply FILE makes exactly these changes.")
     private @Nullable Path out;
 
-    @Option(names = "--detailed-exitcode", description = "Exit with 2 if there are changes, and with 0 if there are none.")
+    @Option(
+            names = "--detailed-exitcode",
+            description = "Exit with 2 if there are changes, and with 0 if there are none.")
     private boolean detailed;
 
     @Option(names = "--destroy", description = "Plan to destroy everything.")

@@ -29,15 +29,13 @@ final class PlanningOptions {
     @Option(
             names = "--target",
             paramLabel = "ADDRESS",
-            description =
-                    "Plan only this resource and its dependencies; * is a wildcard. Repeatable.")
+            description = "Plan only this resource and its dependencies; * is a wildcard. Repeatable.")
     private final List<String> targets = new ArrayList<>();
 
     @Option(
             names = "--exclude",
             paramLabel = "ADDRESS",
-            description =
-                    "Leave out this resource and all that depend on it; * is a wildcard. Repeatable.")
+            description = "Leave out this resource and all that depend on it; * is a wildcard. Repeatable.")
     private final List<String> excludes = new ArrayList<>();
 
     @Option(

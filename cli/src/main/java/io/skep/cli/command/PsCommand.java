@@ -21,7 +21,11 @@ import picocli.CommandLine.Parameters;
 /** The tasks of all services, or of some, or on some hosts. Takes no lock and changes nothing. */
 @Command(
         name = "ps",
-        description = {"List the swarm's tasks with their hosts and states.", "By default, lists the tasks that should be running, and why some are not."}, footer = {"  skep ps", "  skep ps web -all"})
+        description = {
+            "List the swarm's tasks with their hosts and states.",
+            "By default, lists the tasks that should be running, and why some are not."
+        },
+        footer = {"  skep ps", "  skep ps web -all"})
 public final class PsCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -39,8 +43,7 @@ public final class PsCommand implements Callable<Integer> {
             names = "--state",
             paramLabel = "STATE",
             split = ",",
-            description =
-                    "List only tasks in this state, such as running, failed or pending. Repeatable.")
+            description = "List only tasks in this state, such as running, failed or pending. Repeatable.")
     private final List<String> states = new ArrayList<>();
 
     @Override

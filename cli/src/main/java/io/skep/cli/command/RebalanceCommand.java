@@ -19,7 +19,11 @@ import picocli.CommandLine.Parameters;
 /** Spreads tasks over the nodes that may have them, after a node came back or joined. */
 @Command(
         name = "rebalance",
-        description = {"Spread unevenly placed tasks across the nodes.", "Useful after a host has joined or returned. Restarts the tasks of one service at a time, following its update settings."}, footer = {"  skep rebalance", "  skep rebalance web"})
+        description = {
+            "Spread unevenly placed tasks across the nodes.",
+            "Useful after a host has joined or returned. Restarts the tasks of one service at a time, following its update settings."
+        },
+        footer = {"  skep rebalance", "  skep rebalance web"})
 public final class RebalanceCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -20,12 +20,19 @@ import picocli.CommandLine.Option;
 /** Makes a damaged, torn or lost state good again, from what can be read of it and from the world. */
 @Command(
         name = "recover",
-        description = {"Rebuild a damaged or lost state.", "Reads what remains of the state, refreshes the real resources, and asks before writing."}, footer = "  skep recover -dry-run")
+        description = {
+            "Rebuild a damaged or lost state.",
+            "Reads what remains of the state, refreshes the real resources, and asks before writing."
+        },
+        footer = "  skep recover -dry-run")
 public final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--generation", paramLabel = "N", description = "Return to this generation, as listed by skep state generations.")
+    @Option(
+            names = "--generation",
+            paramLabel = "N",
+            description = "Return to this generation, as listed by skep state generations.")
     private @Nullable Long generation;
 
     @Option(

@@ -7,7 +7,11 @@ import picocli.CommandLine.Mixin;
 /** Turns hosts off and on again. */
 @Command(
         name = "restart",
-        description = {"Drain and reboot hosts, one at a time.", "Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."}, footer = "  skep restart worker-1 worker-2")
+        description = {
+            "Drain and reboot hosts, one at a time.",
+            "Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."
+        },
+        footer = "  skep restart worker-1 worker-2")
 public final class RestartCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

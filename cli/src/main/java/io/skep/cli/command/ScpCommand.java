@@ -24,7 +24,11 @@ import picocli.CommandLine.Parameters;
 /** Copies files to hosts, from them, and from one to another, over connections like those of apply. */
 @Command(
         name = "scp",
-        description = {"Copy files to, from or between hosts.", "Files are read and written as the SSH user. Copies between hosts pass through this machine."}, footer = {"  skep scp worker-1:/etc/hosts hosts", "  skep scp -r site worker-1:/srv"})
+        description = {
+            "Copy files to, from or between hosts.",
+            "Files are read and written as the SSH user. Copies between hosts pass through this machine."
+        },
+        footer = {"  skep scp worker-1:/etc/hosts hosts", "  skep scp -r site worker-1:/srv"})
 public final class ScpCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

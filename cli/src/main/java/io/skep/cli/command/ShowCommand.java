@@ -29,7 +29,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Shows a saved plan, or what the state records. Looks at no host. */
-@Command(name = "show", description = "Show the state or a saved plan.", footer = {"  skep show", "  skep show -json next.plan"})
+@Command(
+        name = "show",
+        description = "Show the state or a saved plan.",
+        footer = {"  skep show", "  skep show -json next.plan"})
 public final class ShowCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -22,7 +22,11 @@ import picocli.CommandLine.ParentCommand;
 /** Opens a terminal on a host, or runs a command there, with the ssh of this machine and all that skep knows of the way there. */
 @Command(
         name = "ssh",
-        description = {"Open a shell or run a command on a host.", "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."}, footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
+        description = {
+            "Open a shell or run a command on a host.",
+            "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."
+        },
+        footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
 public final class SshCommand implements Callable<Integer> {
     private static final String PROGRAM = "ssh";
 
@@ -33,10 +37,7 @@ public final class SshCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
     private String host = "";
 
-    @Parameters(
-            index = "1..*",
-            paramLabel = "WORD",
-            description = "A command to run, after --. Default: open a shell.")
+    @Parameters(index = "1..*", paramLabel = "WORD", description = "A command to run, after --. Default: open a shell.")
     private final List<String> words = new ArrayList<>();
 
     @Mixin

@@ -5,7 +5,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Turns hosts on that were stopped. */
-@Command(name = "start", description = "Power on stopped hosts and let them receive tasks.", footer = "  skep start -all")
+@Command(
+        name = "start",
+        description = "Power on stopped hosts and let them receive tasks.",
+        footer = "  skep start -all")
 public final class StartCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

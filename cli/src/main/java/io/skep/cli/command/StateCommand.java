@@ -9,7 +9,8 @@ import picocli.CommandLine.Spec;
 /** The family of commands about what is recorded. */
 @Command(
         name = "state",
-        description = "Inspect and modify the state.", footer = "  skep state list",
+        description = "Inspect and modify the state.",
+        footer = "  skep state list",
         subcommands = {
             StateListCommand.class,
             StateShowCommand.class,

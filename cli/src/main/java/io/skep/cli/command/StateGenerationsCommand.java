@@ -13,7 +13,11 @@ import picocli.CommandLine.Spec;
 /** Lists what is kept of earlier states. */
 @Command(
         name = "generations",
-        description = {"List the stored generations of the state, newest last.", "skep recover -generation returns to one."}, footer = "  skep state generations")
+        description = {
+            "List the stored generations of the state, newest last.",
+            "skep recover -generation returns to one."
+        },
+        footer = "  skep state generations")
 public final class StateGenerationsCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

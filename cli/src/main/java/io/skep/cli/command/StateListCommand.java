@@ -13,7 +13,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Lists what is recorded, one address a line. */
-@Command(name = "list", description = "List the resources in the state.", footer = {"  skep state list", "  skep state list host"})
+@Command(
+        name = "list",
+        description = "List the resources in the state.",
+        footer = {"  skep state list", "  skep state list host"})
 public final class StateListCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -22,8 +25,7 @@ public final class StateListCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "ADDRESS",
-            description =
-                    "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
+            description = "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
     private final List<String> wanted = new ArrayList<>();
 
     @Override

@@ -17,7 +17,11 @@ import picocli.CommandLine.Mixin;
 /** Moves the state from the folder {@code .skep} to the place that the topology names. */
 @Command(
         name = "migrate",
-        description = {"Move the local state to the configured backend.", "The backend is configured in skep { state { ... } }."}, footer = "  skep state migrate")
+        description = {
+            "Move the local state to the configured backend.",
+            "The backend is configured in skep { state { ... } }."
+        },
+        footer = "  skep state migrate")
 public final class StateMigrateCommand implements Callable<Integer> {
 
     @Mixin

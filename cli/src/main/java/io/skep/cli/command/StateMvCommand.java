@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Gives what is recorded another address. Nothing is done to the thing itself. */
-@Command(name = "mv", description = "Move a resource to another address in the state.", footer = "  skep state mv service.web service.front")
+@Command(
+        name = "mv",
+        description = "Move a resource to another address in the state.",
+        footer = "  skep state mv service.web service.front")
 public final class StateMvCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -14,7 +14,11 @@ import picocli.CommandLine.Spec;
 /** Prints the whole state as one JSON document. */
 @Command(
         name = "pull",
-        description = {"Print the state as a JSON document.", "skep state push reads this format. Sensitive values appear only as salted digests, and generated keys only encrypted."}, footer = "  skep state pull")
+        description = {
+            "Print the state as a JSON document.",
+            "skep state push reads this format. Sensitive values appear only as salted digests, and generated keys only encrypted."
+        },
+        footer = "  skep state pull")
 public final class StatePullCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

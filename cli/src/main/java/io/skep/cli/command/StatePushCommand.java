@@ -20,7 +20,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Puts a document that {@code state pull} printed in place of the state. */
-@Command(name = "push", description = "Replace the state with the output of state pull.", footer = "  skep state push state.json")
+@Command(
+        name = "push",
+        description = "Replace the state with the output of state pull.",
+        footer = "  skep state push state.json")
 public final class StatePushCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -17,7 +17,11 @@ import picocli.CommandLine.Mixin;
 /** Writes everything kept of a state anew, with the key that is configured now. */
 @Command(
         name = "rekey",
-        description = {"Encrypt the state again with the current key.", "Run it after changing the key, or after turning encryption on. Covers all generations."}, footer = "  skep state rekey")
+        description = {
+            "Encrypt the state again with the current key.",
+            "Run it after changing the key, or after turning encryption on. Covers all generations."
+        },
+        footer = "  skep state rekey")
 public final class StateRekeyCommand implements Callable<Integer> {
     @Mixin
     private final StoreOptions options = new StoreOptions();

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 /** Forgets what is recorded. Nothing is done to the thing itself. */
 @Command(
         name = "rm",
-        description = "Remove a resource from the state without destroying it.", footer = "  skep state rm service.web")
+        description = "Remove a resource from the state without destroying it.",
+        footer = "  skep state rm service.web")
 public final class StateRmCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -28,7 +28,11 @@ import picocli.CommandLine.Mixin;
 /** How it stands: hosts, nodes, quorum, services, addresses, certificates, drift. Takes no lock and changes nothing. */
 @Command(
         name = "status",
-        description = {"Show the health of hosts, nodes and services.", "Also shows the quorum margin, address use, certificate expiry and drift. Takes no lock and changes nothing."}, footer = "  skep status")
+        description = {
+            "Show the health of hosts, nodes and services.",
+            "Also shows the quorum margin, address use, certificate expiry and drift. Takes no lock and changes nothing."
+        },
+        footer = "  skep status")
 public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -9,7 +9,11 @@ import picocli.CommandLine.Option;
 /** Turns hosts off. */
 @Command(
         name = "stop",
-        description = {"Drain hosts and power them off.", "The hosts keep their disks, and the next apply starts them again. Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."}, footer = {"  skep stop worker-1", "  skep stop -all"})
+        description = {
+            "Drain hosts and power them off.",
+            "The hosts keep their disks, and the next apply starts them again. Exits with 8 and changes nothing if a service would lose tasks or the managers would lose quorum."
+        },
+        footer = {"  skep stop worker-1", "  skep stop -all"})
 public final class StopCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();
@@ -20,7 +24,9 @@ public final class StopCommand implements Callable<Integer> {
     @Option(names = "--kill", description = "Cut the power instead of shutting down (lab, qemu, virtualbox).")
     private boolean kill;
 
-    @Option(names = "--save", description = "Save the memory too, so that the hosts resume where they were (virtualbox).")
+    @Option(
+            names = "--save",
+            description = "Save the memory too, so that the hosts resume where they were (virtualbox).")
     private boolean save;
 
     @Override

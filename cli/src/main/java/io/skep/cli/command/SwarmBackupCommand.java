@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 /** Takes an encrypted backup of the swarm from one of its managers, which is away for some seconds meanwhile. */
 @Command(
         name = "backup",
-        description = {"Take an encrypted backup of the swarm.", "One manager's engine stops for a few seconds."}, footer = "  skep swarm backup -out=swarm.backup")
+        description = {"Take an encrypted backup of the swarm.", "One manager's engine stops for a few seconds."},
+        footer = "  skep swarm backup -out=swarm.backup")
 public final class SwarmBackupCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -9,7 +9,8 @@ import picocli.CommandLine.Spec;
 /** The family of commands for a swarm that is lost or might be. */
 @Command(
         name = "swarm",
-        description = "Back up, restore, unlock or recover the swarm.", footer = "  skep swarm backup",
+        description = "Back up, restore, unlock or recover the swarm.",
+        footer = "  skep swarm backup",
         subcommands = {
             SwarmBackupCommand.class,
             SwarmBackupsCommand.class,

@@ -23,15 +23,20 @@ import picocli.CommandLine.Option;
 /** Goes on with one manager where the majority of them is lost for good. */
 @Command(
         name = "recover",
-        description =
-                {"Continue with one manager after quorum is lost for good.", "Without -disaster, only shows what it would do."}, footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
+        description = {
+            "Continue with one manager after quorum is lost for good.",
+            "Without -disaster, only shows what it would do."
+        },
+        footer = {"  skep swarm recover", "  skep swarm recover -disaster"})
 public final class SwarmRecoverCommand implements Callable<Integer> {
     private static final String AGAIN = " swarm recover -disaster";
 
     @Mixin
     private final WorkOptions options = new WorkOptions();
 
-    @Option(names = "--disaster", description = "Confirm that the other managers are lost for good, with any changes that only they had.")
+    @Option(
+            names = "--disaster",
+            description = "Confirm that the other managers are lost for good, with any changes that only they had.")
     private boolean disaster;
 
     @Option(names = "--auto-approve", description = "Skip interactive approval. Requires -disaster.")

@@ -24,7 +24,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Has a swarm go on from a backup on one host; apply then joins the others. */
-@Command(name = "restore", description = "Restore the swarm from a backup onto one host.", footer = "  skep swarm restore swarm.backup -host=manager-1 -disaster")
+@Command(
+        name = "restore",
+        description = "Restore the swarm from a backup onto one host.",
+        footer = "  skep swarm restore swarm.backup -host=manager-1 -disaster")
 public final class SwarmRestoreCommand implements Callable<Integer> {
     @Mixin
     private final WorkOptions options = new WorkOptions();

@@ -24,8 +24,8 @@ import picocli.CommandLine.Mixin;
 /** Brings locked managers the key that somebody kept, where no manager is left that could tell it. */
 @Command(
         name = "unlock",
-        description =
-                {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."}, footer = "  skep swarm unlock")
+        description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
+        footer = "  skep swarm unlock")
 public final class SwarmUnlockCommand implements Callable<Integer> {
     private static final String KEY = Autolock.VARIABLE;
 

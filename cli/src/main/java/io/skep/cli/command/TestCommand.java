@@ -23,7 +23,11 @@ import picocli.CommandLine.ParentCommand;
 /** Plays the topology's test files in a simulated world. Looks at no host, and changes neither state nor host. */
 @Command(
         name = "test",
-        description = {"Run *.skeptest.hcl files on a simulated fleet.", "No real host is touched, whichever drivers the topology names. Exits with 1 if a test fails."}, footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
+        description = {
+            "Run *.skeptest.hcl files on a simulated fleet.",
+            "No real host is touched, whichever drivers the topology names. Exits with 1 if a test fails."
+        },
+        footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
 public final class TestCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -39,10 +43,7 @@ public final class TestCommand implements Callable<Integer> {
             description = "A directory with test files, in addition to the topology's own. Default: tests.")
     private Path directory = Path.of(TestFiles.FOLDER);
 
-    @Option(
-            names = "--filter",
-            paramLabel = "FILE",
-            description = "Run only this test file. Repeatable.")
+    @Option(names = "--filter", paramLabel = "FILE", description = "Run only this test file. Repeatable.")
     private final List<String> filters = new ArrayList<>();
 
     @Option(names = "--verbose", description = "Show the plan or the resulting state of each run.")

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Checks the topology and its test files without looking at anything: not at the state, not at a host. */
-@Command(name = "validate", description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."}, footer = "  skep validate")
+@Command(
+        name = "validate",
+        description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."},
+        footer = "  skep validate")
 public final class ValidateCommand implements Callable<Integer> {
     @ParentCommand
     @SuppressWarnings("NullAway.Init") // set by picocli before call()

@@ -22,7 +22,8 @@ final class VariableOptions {
             names = "--var",
             paramLabel = "NAME=VALUE",
             converter = Typed.class,
-            description = "Set a variable. A string is taken literally; other types use the topology's syntax. Repeatable.")
+            description =
+                    "Set a variable. A string is taken literally; other types use the topology's syntax. Repeatable.")
     private final List<InTurn> typed = new ArrayList<>();
 
     @Option(

@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The family of commands about workspaces: several clusters from one topology. */
-@Command(name = "workspace", description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."}, footer = "  skep workspace new staging")
+@Command(
+        name = "workspace",
+        description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."},
+        footer = "  skep workspace new staging")
 public final class WorkspaceCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
@@ -33,16 +36,23 @@ public final class WorkspaceCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "list", description = "List the workspaces; a star marks the current one.", footer = "  skep workspace list")
+    @Command(
+            name = "list",
+            description = "List the workspaces; a star marks the current one.",
+            footer = "  skep workspace list")
     int list(@Mixin VariableOptions variables) {
         Workspace current = current();
         workspaces(variables).names().forEach(name -> say((name.equals(current.name()) ? "* " : "  ") + name));
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "new", description = "Create a workspace and switch to it.", footer = "  skep workspace new staging")
+    @Command(
+            name = "new",
+            description = "Create a workspace and switch to it.",
+            footer = "  skep workspace new staging")
     int make(
-            @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name, @Mixin VariableOptions variables) {
+            @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
+            @Mixin VariableOptions variables) {
         Workspace made = named(name);
         Workspaces workspaces = workspaces(variables);
         if (workspaces.exists(made)) {
@@ -66,7 +76,10 @@ public final class WorkspaceCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    @Command(name = "delete", description = "Delete an empty workspace and its state.", footer = "  skep workspace delete staging")
+    @Command(
+            name = "delete",
+            description = "Delete an empty workspace and its state.",
+            footer = "  skep workspace delete staging")
     int delete(
             @Parameters(paramLabel = "NAME", description = "The name of the workspace.") String name,
             @Option(

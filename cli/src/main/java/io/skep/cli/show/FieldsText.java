@@ -27,9 +27,7 @@ public record FieldsText(String path, String typed) {
                     each.required() ? "required" : "",
                     typed + " explain " + path + "." + each.name());
         }
-        return columns.isEmpty()
-                ? path + " has no fields."
-                : columns.text().stripTrailing();
+        return columns.isEmpty() ? path + " has no fields." : columns.text().stripTrailing();
     }
 
     /** All that is known of one attribute. */
@@ -42,7 +40,10 @@ public record FieldsText(String path, String typed) {
             text.append(attribute.required() ? "Required." : "Default: " + field.otherwise())
                     .append('\n');
         }
-        return text.append(field.replaces() ? "Changing it replaces the resource." : "Changing it updates the resource in place.")
+        return text.append(
+                        field.replaces()
+                                ? "Changing it replaces the resource."
+                                : "Changing it updates the resource in place.")
                 .toString();
     }
 

@@ -48,8 +48,7 @@ record DropletSettings(Entries written) {
                                     Values.text(USUAL_USER),
                                     "The SSH user; created if the image lacks it.")
                             .replacing(),
-                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
-                            .replacing(),
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     optional("backups", new Type.Bool(), "Whether to enable DigitalOcean's backups.")
                             .replacing(),
                     optional("monitoring", new Type.Bool(), "Whether DigitalOcean's agent is installed.")
@@ -60,7 +59,10 @@ record DropletSettings(Entries written) {
                             "A cloud-config or script for the first boot, in addition to skep's own."),
                     optional("tags", TEXTS, "Tags, in addition to skep's own.").replacing(),
                     required("ssh_from", TEXTS, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
-                    optional("open_ports", TEXTS, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."))
+                    optional(
+                            "open_ports",
+                            TEXTS,
+                            "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."))
             .withAliases("digitalocean-", FLAGS);
 
     /**

@@ -24,8 +24,7 @@ final class AccessSchema {
     /** The settings of a host. */
     static Schema host() {
         List<Attribute> attributes = new ArrayList<>(List.of(
-                Attribute.required(
-                                "address", new Type.Text(), "Name or IP address, or an alias in ssh_config.")
+                Attribute.required("address", new Type.Text(), "Name or IP address, or an alias in ssh_config.")
                         .replacing(),
                 optional("port", new Type.Number(true), "The SSH port. Default: 22."),
                 optional("user", new Type.Text(), "The SSH user: root, or a user who may run sudo. Default: root.")));

@@ -49,7 +49,10 @@ final class OpenStackSchema {
                                 new Type.Text(),
                                 "The image's ID, name, or a pattern such as \"debian-13*\" that selects the newest match.")
                         .replacing(),
-                optional("flavor", new Type.Text(), "The flavor's ID or name. Default: the smallest that satisfies cpus and memory.")
+                optional(
+                                "flavor",
+                                new Type.Text(),
+                                "The flavor's ID or name. Default: the smallest that satisfies cpus and memory.")
                         .replacing(),
                 optional("cpus", new Type.Number(true), "Minimum number of CPUs, if flavor is not set.")
                         .replacing(),
@@ -99,7 +102,13 @@ final class OpenStackSchema {
         Type texts = new Type.ListOf(new Type.Text(), false);
         return List.of(
                 optional("ssh_from", texts, "CIDR ranges that may connect by SSH, such as [\"198.51.100.7/32\"]."),
-                optional("open_ports", texts, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
-                optional("security_groups", texts, "IDs or names of existing security groups, in addition to skep's own."));
+                optional(
+                        "open_ports",
+                        texts,
+                        "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
+                optional(
+                        "security_groups",
+                        texts,
+                        "IDs or names of existing security groups, in addition to skep's own."));
     }
 }

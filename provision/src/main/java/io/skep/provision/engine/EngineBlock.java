@@ -26,9 +26,7 @@ public final class EngineBlock implements BlockType {
             optional("http", new Type.Text(), "The engine's HTTP_PROXY."),
             optional("https", new Type.Text(), "The engine's HTTPS_PROXY."),
             optional(
-                    "no_proxy",
-                    SORTED_TEXTS,
-                    "The engine's NO_PROXY. Default: the host itself and private networks."));
+                    "no_proxy", SORTED_TEXTS, "The engine's NO_PROXY. Default: the host itself and private networks."));
 
     private static final Schema TLS = Schema.of(
             optional(
@@ -44,9 +42,7 @@ public final class EngineBlock implements BlockType {
                     new Type.OneOf(List.of("ec", "rsa")),
                     "The type of the engine's key. Default: \"ec\"."),
             optional(
-                    EngineSpec.VALID,
-                    new Type.Duration(),
-                    "The validity of the next certificate. Default: \"8760h\"."),
+                    EngineSpec.VALID, new Type.Duration(), "The validity of the next certificate. Default: \"8760h\"."),
             optional(
                     EngineSpec.PEER,
                     new Type.Bool(),
@@ -83,7 +79,10 @@ public final class EngineBlock implements BlockType {
                     optional("data_root", new Type.Text(), "The directory for images, containers and volumes."),
                     optional("labels", new Type.MapOf(new Type.Text(), true), "Labels of the engine."),
                     optional("registry_mirrors", TEXTS, "Mirrors of Docker Hub, in the order in which they are tried."),
-                    optional("insecure_registries", SORTED_TEXTS, "Registries that may use HTTP or an untrusted certificate."),
+                    optional(
+                            "insecure_registries",
+                            SORTED_TEXTS,
+                            "Registries that may use HTTP or an untrusted certificate."),
                     optional("log_driver", new Type.Text(), "The default log driver for containers."),
                     optional("log_opts", TEXT_MAP, "Options of the log driver."),
                     optional("environment", TEXT_MAP, "Environment variables of the engine."),
@@ -95,10 +94,7 @@ public final class EngineBlock implements BlockType {
                             Hardening.ATTRIBUTE,
                             new Type.OneOf(List.of(Hardening.CIS)),
                             "\"cis\" applies the CIS Docker Benchmark settings that are compatible with a swarm. Explicit options take precedence."),
-                    optional(
-                            "preload",
-                            SORTED_TEXTS,
-                            "Image archives to load, relative to the topology's directory."),
+                    optional("preload", SORTED_TEXTS, "Image archives to load, relative to the topology's directory."),
                     optional(
                             EngineSpec.USERS,
                             SORTED_TEXTS,

@@ -50,11 +50,10 @@ public enum EngineSource {
             optional(SHA256, new Type.Text(), "The SHA-256 of it; another one is refused."));
 
     /** What may be written of a bundle. */
-    static final Schema BUNDLE_SCHEMA = Schema.of(
-            optional(
-                    FILE,
-                    new Type.Text(),
-                    "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
+    static final Schema BUNDLE_SCHEMA = Schema.of(optional(
+            FILE,
+            new Type.Text(),
+            "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
 
     /** The word for it in a topology. */
     public String word() {

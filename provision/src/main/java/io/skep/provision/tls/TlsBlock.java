@@ -35,8 +35,7 @@ public final class TlsBlock implements BlockType {
     static final String USUAL_CLIENT = "admin";
 
     private static final Schema CA = Schema.of(
-            Attribute.required(
-                    AuthoritySpec.CERTIFICATE, new Type.Text(), "The certificate of your own CA, in PEM."),
+            Attribute.required(AuthoritySpec.CERTIFICATE, new Type.Text(), "The certificate of your own CA, in PEM."),
             Attribute.required(
                     AuthoritySpec.KEY,
                     new Type.Text(),

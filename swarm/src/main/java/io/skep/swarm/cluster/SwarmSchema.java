@@ -17,7 +17,11 @@ final class SwarmSchema {
 
     private static final Schema EXTERNAL_CA = Schema.of(
             required("url", TEXT, "The HTTPS URL to which signing requests are sent."),
-            defaulted("protocol", new Type.OneOf(List.of("cfssl")), Values.text("cfssl"), "The protocol of the external CA."),
+            defaulted(
+                    "protocol",
+                    new Type.OneOf(List.of("cfssl")),
+                    Values.text("cfssl"),
+                    "The protocol of the external CA."),
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options for the external CA."),
             optional("ca_certificate", TEXT, "The root certificate that it signs with, in PEM. Default: the swarm's."));
 
@@ -31,9 +35,15 @@ final class SwarmSchema {
             optional(Rotation.UNLOCK_KEY, TEXT, "Change this value to rotate the unlock key."));
 
     static final Schema SCHEMA = Schema.of(
-                    optional("default_addr_pool", new Type.ListOf(TEXT, true), "The address pools from which overlay subnets are allocated.")
+                    optional(
+                                    "default_addr_pool",
+                                    new Type.ListOf(TEXT, true),
+                                    "The address pools from which overlay subnets are allocated.")
                             .replacing(),
-                    optional("subnet_size", new Type.Number(true), "The prefix length of subnets allocated from the pools.")
+                    optional(
+                                    "subnet_size",
+                                    new Type.Number(true),
+                                    "The prefix length of subnets allocated from the pools.")
                             .replacing(),
                     optional("data_path_port", new Type.Number(true), "The UDP port of overlay traffic.")
                             .replacing(),

@@ -34,7 +34,11 @@ public record Upgrades(long batch, List<String> canary, String surge, String obs
     public static final String NONE = "none";
 
     static final Schema SCHEMA = Schema.of(
-            defaulted("batch", new Type.Number(true), Values.number(1), "How many workers may be out of service at once."),
+            defaulted(
+                    "batch",
+                    new Type.Number(true),
+                    Values.number(1),
+                    "How many workers may be out of service at once."),
             optional(
                     "canary",
                     new Type.ListOf(new Type.Text(), true),

@@ -15,8 +15,7 @@ final class ContentSchema {
 
     private static final Schema CONFIG = Schema.of(
             optional("value", TEXT, "The content.").replacing(),
-            optional("base64", TEXT, "The content in base64, for binary data.")
-                    .replacing(),
+            optional("base64", TEXT, "The content in base64, for binary data.").replacing(),
             optional("template", TEXT, "The template driver that renders the content for each task: golang.")
                     .replacing(),
             defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object."));

@@ -38,17 +38,17 @@ final class ConfigNetworkSchema {
                     optional("gateway", TEXT, NetworkSchema.GATEWAY).replacing(),
                     optional("ip_range", TEXT, NetworkSchema.RANGE).replacing(),
                     AUXILIARY,
-                    optional(
-                                    "ipam_driver",
-                                    TEXT,
-                                    "The IPAM driver. Default: the engine's built-in driver.")
+                    optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
                     defaulted("ipam_options", OPTIONS, Entries.NONE, "Options of the IPAM driver.")
                             .replacing(),
-                    defaulted("options", OPTIONS, Entries.NONE, "Options of the network driver, such as { parent = \"eth1\" }.")
+                    defaulted(
+                                    "options",
+                                    OPTIONS,
+                                    Entries.NONE,
+                                    "Options of the network driver, such as { parent = \"eth1\" }.")
                             .replacing(),
-                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
-                            .replacing(),
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
             .withBlock(Pools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUXILIARY)));

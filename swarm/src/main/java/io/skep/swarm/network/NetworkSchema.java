@@ -30,21 +30,19 @@ final class NetworkSchema {
                             .replacing(),
                     optional("gateway", TEXT, GATEWAY).replacing(),
                     optional("ip_range", TEXT, RANGE).replacing(),
-                    optional(
-                                    "ipam_driver",
-                                    TEXT,
-                                    "The IPAM driver. Default: the engine's built-in driver.")
+                    optional("ipam_driver", TEXT, "The IPAM driver. Default: the engine's built-in driver.")
                             .replacing(),
                     usual("ipam_options", OPTIONS, Entries.NONE, "Options of that driver."),
                     usual("options", OPTIONS, Entries.NONE, "Options of the driver."),
-                    optional("mtu", new Type.Number(true), "The MTU in bytes.")
-                            .replacing(),
+                    optional("mtu", new Type.Number(true), "The MTU in bytes.").replacing(),
                     truth("attachable", "Whether plain containers may join it."),
                     truth("internal", "Whether it has no way out."),
                     truth("encrypted", "Whether traffic between nodes is encrypted."),
-                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.")
-                            .replacing(),
-                    optional("ingress", new Type.Bool(), "Whether this is the swarm's one ingress network, for the routing mesh.")
+                    optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
+                    optional(
+                                    "ingress",
+                                    new Type.Bool(),
+                                    "Whether this is the swarm's one ingress network, for the routing mesh.")
                             .replacing(),
                     optional(
                                     "config_from",

@@ -67,10 +67,7 @@ public final class NodeType implements ResourceType {
                                     Values.bool(true),
                                     "Whether the host and the swarm agree that it is this node.")
                             .replacing(),
-                    optional(
-                            Memberships.LOCKED,
-                            new Type.Bool(),
-                            "Whether the manager is locked."),
+                    optional(Memberships.LOCKED, new Type.Bool(), "Whether the manager is locked."),
                     optional(
                             Memberships.FORMER_ADDRESS,
                             new Type.Text(),

@@ -30,19 +30,22 @@ final class ContainerFields {
     private static final Value NONE = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            row(
-                    defaulted("command", ORDERED, NONE, "Overrides the image's ENTRYPOINT."),
-                    "Command",
-                    Shape.TEXTS),
+            row(defaulted("command", ORDERED, NONE, "Overrides the image's ENTRYPOINT."), "Command", Shape.TEXTS),
             row(defaulted("args", ORDERED, NONE, "Overrides the image's CMD."), "Args", Shape.TEXTS),
             row(defaulted("container_labels", MAP, Entries.NONE, "Labels of the containers."), "Labels", Shape.MAP),
             row(optional("user", TEXT, "The user that the container runs as."), "User", Shape.TEXT),
             row(defaulted("groups", ORDERED, NONE, "Supplementary groups of that user."), "Groups", Shape.TEXTS),
             row(optional("workdir", TEXT, "The working directory."), "Dir", Shape.TEXT),
             row(optional("hostname", TEXT, "The container's hostname."), "Hostname", Shape.TEXT),
-            row(defaulted("hosts", HOSTS, NONE, "Extra entries for the container's /etc/hosts."), "Hosts", ListShape.HOSTS),
             row(
-                    optional("stop_grace_period", TIME, "How long to wait after the stop signal before killing the container."),
+                    defaulted("hosts", HOSTS, NONE, "Extra entries for the container's /etc/hosts."),
+                    "Hosts",
+                    ListShape.HOSTS),
+            row(
+                    optional(
+                            "stop_grace_period",
+                            TIME,
+                            "How long to wait after the stop signal before killing the container."),
                     "StopGracePeriod",
                     Shape.NANOS),
             row(
@@ -52,10 +55,7 @@ final class ContainerFields {
             row(optional("tty", TRUTH, "Whether to allocate a terminal."), "TTY", Shape.TRUTH),
             row(optional("stdin", TRUTH, "Whether to keep standard input open."), "OpenStdin", Shape.TRUTH),
             row(optional("init", TRUTH, "Whether to run an init process that reaps zombies."), "Init", Shape.CHOICE),
-            row(
-                    optional("read_only", TRUTH, "Whether the root file system is read-only."),
-                    "ReadOnly",
-                    Shape.TRUTH),
+            row(optional("read_only", TRUTH, "Whether the root file system is read-only."), "ReadOnly", Shape.TRUTH),
             row(
                     optional(
                             "isolation",
@@ -84,16 +84,8 @@ final class ContainerFields {
                             .since("1.46"),
                     "OomScoreAdj",
                     Shape.NUMBER),
-            row(
-                    "dns",
-                    defaulted("servers", ORDERED, NONE, "DNS servers."),
-                    "DNSConfig/Nameservers",
-                    Shape.TEXTS),
-            row(
-                    "dns",
-                    defaulted("search", ORDERED, NONE, "DNS search domains."),
-                    "DNSConfig/Search",
-                    Shape.TEXTS),
+            row("dns", defaulted("servers", ORDERED, NONE, "DNS servers."), "DNSConfig/Nameservers", Shape.TEXTS),
+            row("dns", defaulted("search", ORDERED, NONE, "DNS search domains."), "DNSConfig/Search", Shape.TEXTS),
             row(
                     "dns",
                     defaulted("options", ORDERED, NONE, "Options of resolv.conf(5)."),
@@ -122,10 +114,7 @@ final class ContainerFields {
                     Shape.TEXT),
             row(
                     "privileges.seccomp",
-                    optional(
-                                    "mode",
-                                    new Type.OneOf(List.of("default", "unconfined", "custom")),
-                                    "The seccomp mode.")
+                    optional("mode", new Type.OneOf(List.of("default", "unconfined", "custom")), "The seccomp mode.")
                             .since("1.44"),
                     "Privileges/Seccomp/Mode",
                     Shape.TEXT),

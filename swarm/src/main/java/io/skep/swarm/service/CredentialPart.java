@@ -21,8 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CredentialPart {
 
-    static final Attribute CONFIG =
-            Attribute.optional("config", new Type.Reference("config"), "The config that holds the credential spec: config.NAME.");
+    static final Attribute CONFIG = Attribute.optional(
+            "config", new Type.Reference("config"), "The config that holds the credential spec: config.NAME.");
     private static final String BLOCK = "credential_spec";
     private static final String RUNTIME = "Runtime";
 

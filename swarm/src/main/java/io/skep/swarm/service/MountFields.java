@@ -53,7 +53,10 @@ final class MountFields {
                     Shape.TRUTH),
             row(
                     "volume",
-                    optional("no_copy", TRUTH, "Whether a new volume stays empty instead of receiving the image's files."),
+                    optional(
+                            "no_copy",
+                            TRUTH,
+                            "Whether a new volume stays empty instead of receiving the image's files."),
                     "VolumeOptions/NoCopy",
                     Shape.TRUTH),
             row(
@@ -73,10 +76,15 @@ final class MountFields {
                     Shape.MAP),
             row(
                     "volume",
-                    optional("subpath", TEXT, "A directory within the volume to mount.").since("1.45"),
+                    optional("subpath", TEXT, "A directory within the volume to mount.")
+                            .since("1.45"),
                     "VolumeOptions/Subpath",
                     Shape.TEXT),
-            row("tmpfs", optional("size", new Type.Size(), "The size of the tmpfs."), "TmpfsOptions/SizeBytes", Shape.NUMBER),
+            row(
+                    "tmpfs",
+                    optional("size", new Type.Size(), "The size of the tmpfs."),
+                    "TmpfsOptions/SizeBytes",
+                    Shape.NUMBER),
             row(
                     "tmpfs",
                     optional(

@@ -26,7 +26,11 @@ final class ServiceSchema {
 
     private static final Schema NETWORK = Schema.of(
             required("source", new Type.Reference("network"), "The network to attach: network.NAME."),
-            defaulted("aliases", new Type.ListOf(TEXT, false), NO_ITEMS, "Additional DNS names of the service on this network."),
+            defaulted(
+                    "aliases",
+                    new Type.ListOf(TEXT, false),
+                    NO_ITEMS,
+                    "Additional DNS names of the service on this network."),
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
 
     private static final Schema PORT = Schema.of(
@@ -94,7 +98,11 @@ final class ServiceSchema {
                             new Type.ListOf(new Type.Reference("network"), false),
                             NO_ITEMS,
                             "The networks to attach."),
-                    defaulted("endpoint_mode", words("vip", "dnsrr"), Values.text("vip"), "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
+                    defaulted(
+                            "endpoint_mode",
+                            words("vip", "dnsrr"),
+                            Values.text("vip"),
+                            "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
                     defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the service."),
                     defaulted(
                             "wait",
@@ -146,9 +154,16 @@ final class ServiceSchema {
                 defaulted("delay", TIME, Values.text("0s"), "The delay between groups of tasks."),
                 defaulted("failure_action", words(actions), Values.text("pause"), "What to do when tasks fail."),
                 defaulted("monitor", TIME, Values.text("5s"), "How long each new task is monitored for failure."),
-                defaulted("max_failure_ratio", new Type.Number(false), Values.number(0), "The fraction of tasks that may fail."),
                 defaulted(
-                        "order", words("stop-first", "start-first"), Values.text("stop-first"), "Whether the old task stops before or after the new one starts."));
+                        "max_failure_ratio",
+                        new Type.Number(false),
+                        Values.number(0),
+                        "The fraction of tasks that may fail."),
+                defaulted(
+                        "order",
+                        words("stop-first", "start-first"),
+                        Values.text("stop-first"),
+                        "Whether the old task stops before or after the new one starts."));
         return new Schema(attributes, List.of());
     }
 

@@ -28,7 +28,10 @@ final class TaskFields {
     private static final Value NONE = Values.texts(List.of());
 
     static final FieldTable TABLE = new FieldTable(List.of(
-            placement(defaulted("constraints", NAMES, NONE, "Placement constraints, such as node.role==worker."), "Constraints", Shape.NAMES),
+            placement(
+                    defaulted("constraints", NAMES, NONE, "Placement constraints, such as node.role==worker."),
+                    "Constraints",
+                    Shape.NAMES),
             placement(
                     defaulted("spread", ORDERED, NONE, "Labels to spread the tasks across, such as node.labels.zone."),
                     "Preferences",

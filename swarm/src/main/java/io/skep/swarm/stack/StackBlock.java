@@ -42,7 +42,8 @@ public final class StackBlock implements BlockType {
                     new Type.Bool(),
                     Values.bool(false),
                     "Whether Compose features that a swarm does not support are errors instead of warnings."),
-            Attribute.optional("wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."));
+            Attribute.optional(
+                    "wait", new Type.Duration(), "How long apply waits for a rollout that makes no progress."));
 
     @Override
     public String name() {

@@ -22,7 +22,11 @@ final class VolumeSchema {
     private static final Value NONE = Values.texts(List.of());
 
     private static final Schema ACCESS = Schema.of(
-            defaulted("scope", words("single", "multi"), Values.text("single"), "Whether one node or several may use the volume at a time.")
+            defaulted(
+                            "scope",
+                            words("single", "multi"),
+                            Values.text("single"),
+                            "Whether one node or several may use the volume at a time.")
                     .replacing(),
             defaulted(
                             "sharing",
@@ -30,7 +34,11 @@ final class VolumeSchema {
                             Values.text("none"),
                             "Which tasks may use the volume at the same time.")
                     .replacing(),
-            defaulted("block", new Type.Bool(), Values.bool(false), "Whether the volume is a block device instead of a file system.")
+            defaulted(
+                            "block",
+                            new Type.Bool(),
+                            Values.bool(false),
+                            "Whether the volume is a block device instead of a file system.")
                     .replacing(),
             optional("fs_type", TEXT, "The file system type.").replacing(),
             defaulted("mount_flags", new Type.ListOf(TEXT, true), NONE, "The mount flags.")

@@ -101,7 +101,11 @@ final class AwsSchema {
                         .replacing(),
                 optional("subnet", new Type.Text(), "The subnet, which also determines the zone and the VPC.")
                         .replacing(),
-                defaulted("public_address", new Type.Bool(), Values.bool(true), "Whether the instance gets a public address.")
+                defaulted(
+                                "public_address",
+                                new Type.Bool(),
+                                Values.bool(true),
+                                "Whether the instance gets a public address.")
                         .replacing(),
                 optional(
                                 "endpoint",
@@ -116,10 +120,7 @@ final class AwsSchema {
                         .replacing(),
                 optional("disk_type", new Type.OneOf(DISK_TYPES), "The EBS volume type. Default: gp3.")
                         .replacing(),
-                optional(
-                                "disk_iops",
-                                new Type.Number(true),
-                                "Provisioned IOPS, if the volume type supports them.")
+                optional("disk_iops", new Type.Number(true), "Provisioned IOPS, if the volume type supports them.")
                         .replacing(),
                 optional(
                                 "disk_throughput",
@@ -128,7 +129,10 @@ final class AwsSchema {
                         .replacing(),
                 defaulted("disk_encrypted", new Type.Bool(), Values.bool(true), "Whether the disks are encrypted.")
                         .replacing(),
-                optional("disk_key", new Type.Text(), "The KMS key that encrypts the disks. Default: the account's EBS key.")
+                optional(
+                                "disk_key",
+                                new Type.Text(),
+                                "The KMS key that encrypts the disks. Default: the account's EBS key.")
                         .replacing(),
                 optional("data_size", new Type.Size(), "Size of a separate disk for Docker's data.")
                         .replacing());
@@ -142,7 +146,10 @@ final class AwsSchema {
                         "engine_from",
                         cidrs,
                         "CIDR ranges that may connect to the engine's TLS port 2376. Default: none."),
-                optional("open_ports", cidrs, "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
+                optional(
+                        "open_ports",
+                        cidrs,
+                        "Ports open to the internet, such as \"443\", \"53/udp\" or \"30000-30100\"."),
                 optional(
                                 "security_groups",
                                 cidrs,
@@ -152,10 +159,7 @@ final class AwsSchema {
                         "reached_by",
                         new Type.OneOf(List.of("public", "private")),
                         "Which address skep connects to. Default: the public one, unless there is none or a jump host is set."),
-                optional(
-                        "key",
-                        new Type.Text(),
-                        "Private key file. Default: a key that skep generates."));
+                optional("key", new Type.Text(), "Private key file. Default: a key that skep generates."));
     }
 
     private static Schema jump() {
@@ -165,6 +169,9 @@ final class AwsSchema {
                 defaulted("port", new Type.Number(true), Values.number(22), "The SSH port."),
                 optional("user", new Type.Text(), "The SSH user on the jump host. Default: the host's user."),
                 optional("key", new Type.Text(), "Private key file. Default: the host's."),
-                optional("host_key", new Type.Text(), "The jump host's public host key. Default: as listed in ~/.ssh/known_hosts."));
+                optional(
+                        "host_key",
+                        new Type.Text(),
+                        "The jump host's public host key. Default: as listed in ~/.ssh/known_hosts."));
     }
 }

@@ -36,7 +36,10 @@ final class GoogleSchema {
     private static final Type SHARED_TEXTS = new Type.MapOf(TEXT, true);
 
     static final Schema ALL = Schema.of(
-                    optional("project", TEXT, "The project ID. Default: GOOGLE_CLOUD_PROJECT, or the project of the credentials.")
+                    optional(
+                                    "project",
+                                    TEXT,
+                                    "The project ID. Default: GOOGLE_CLOUD_PROJECT, or the project of the credentials.")
                             .replacing(),
                     optional("zone", TEXT, "The zone, such as \"europe-west1-b\".")
                             .replacing(),
@@ -47,10 +50,7 @@ final class GoogleSchema {
                                     Values.text(GoogleSettings.MACHINE_TYPE),
                                     "The machine type, such as \"e2-small\".")
                             .replacing(),
-                    optional(
-                                    "image",
-                                    TEXT,
-                                    "An image name in image_project, or projects/PROJECT/global/images/NAME.")
+                    optional("image", TEXT, "An image name in image_project, or projects/PROJECT/global/images/NAME.")
                             .replacing(),
                     optional("image_family", TEXT, "An image family, whose newest image is used. Default: debian-13.")
                             .replacing(),
@@ -68,19 +68,13 @@ final class GoogleSchema {
                             "reach_privately",
                             TRUTH,
                             "Whether skep connects to the private address even if there is an external one."),
-                    optional(
-                            "via",
-                            new Type.Reference("host"),
-                            "A host of the topology to use as a jump host."),
+                    optional("via", new Type.Reference("host"), "A host of the topology to use as a jump host."),
                     optional("firewall", TRUTH, "Whether skep creates firewall rules. Default: true."),
                     optional("ssh_from", SET, "IPv4 ranges that may connect by SSH, such as \"203.0.113.7/32\"."),
                     optional("engine_from", SET, "IPv4 ranges that may connect to the engine's TLS port 2376."),
                     optional("open_ports", SET, "Ports open to the internet, such as \"80\" or \"8000-8010/udp\"."),
                     optional("tags", SET, "Additional network tags, for your own firewall rules and routes."),
-                    optional(
-                                    "service_account",
-                                    TEXT,
-                                    "Email address of the instance's service account. Default: none.")
+                    optional("service_account", TEXT, "Email address of the instance's service account. Default: none.")
                             .replacing(),
                     optional(
                                     "scopes",
@@ -103,10 +97,7 @@ final class GoogleSchema {
                             "metadata",
                             SHARED_TEXTS,
                             "Metadata of the instance, such as user-data or startup-script-url."),
-                    optional(
-                            "endpoint",
-                            TEXT,
-                            "URL of a Compute Engine emulator, which is used without credentials."))
+                    optional("endpoint", TEXT, "URL of a Compute Engine emulator, which is used without credentials."))
             .withAliases("google-", FLAGS);
 
     private GoogleSchema() {}

@@ -25,16 +25,19 @@ record JcloudsSettings(Entries written) {
     static final Schema SCHEMA = Schema.of(
             required("provider", new Type.OneOf(Provider.ids()), "The jclouds provider or API ID.")
                     .replacing(),
-            optional("endpoint", new Type.Text(), "URL of the cloud's API. Default: the provider's endpoint, or its environment variable.")
+            optional(
+                            "endpoint",
+                            new Type.Text(),
+                            "URL of the cloud's API. Default: the provider's endpoint, or its environment variable.")
                     .replacing(),
             optional("region", new Type.Text(), "Region or zone. Default: the cloud's first.")
                     .replacing(),
-            required(
-                            "image",
-                            new Type.Text(),
-                            "The image's ID, name, or a name pattern such as \"debian-13*\".")
+            required("image", new Type.Text(), "The image's ID, name, or a name pattern such as \"debian-13*\".")
                     .replacing(),
-            optional("hardware", new Type.Text(), "The hardware profile's ID or name. Default: the smallest that satisfies cpus and memory.")
+            optional(
+                            "hardware",
+                            new Type.Text(),
+                            "The hardware profile's ID or name. Default: the smallest that satisfies cpus and memory.")
                     .replacing(),
             optional("cpus", new Type.Number(true), "Minimum number of CPUs, if hardware is not set.")
                     .replacing(),
@@ -44,8 +47,12 @@ record JcloudsSettings(Entries written) {
             optional("security_groups", TEXTS, "Existing security groups that allow SSH. This driver creates none."),
             defaulted("user", new Type.Text(), Values.text(USUAL_USER), "The SSH user; created if the image lacks it.")
                     .replacing(),
-            optional("user_data", new Type.Text(), "A cloud-config or script for the first boot, in addition to skep's own."),
-            optional("metadata", new Type.MapOf(new Type.Text(), true), "Metadata or tags, in addition to skep's own."));
+            optional(
+                    "user_data",
+                    new Type.Text(),
+                    "A cloud-config or script for the first boot, in addition to skep's own."),
+            optional(
+                    "metadata", new Type.MapOf(new Type.Text(), true), "Metadata or tags, in addition to skep's own."));
 
     Optional<String> text(String name) {
         return Values.textOf(written, name);
