@@ -33,7 +33,7 @@ class ExplainTest {
         assertThat(type("explain", "service.update.parallelism")).isZero();
         assertThat(out.toString())
                 .startsWith("service.update.parallelism: whole number\n")
-                .contains("set in place");
+                .contains("updates the resource in place");
     }
 
     @Test

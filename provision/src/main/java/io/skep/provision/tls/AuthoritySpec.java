@@ -36,7 +36,7 @@ final class AuthoritySpec {
     static final Duration USUAL_VALID = Duration.ofDays(3650);
 
     static final Schema SCHEMA = Schema.of(
-                    optional(KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the CA's key."),
+                    optional(KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the key."),
                     optional(VALID, new Type.Duration(), "The validity of a new CA."),
                     optional(OVERLAP, new Type.Duration(), "How long the previous CA stays trusted."),
                     optional(SERVERS, new Type.Text(), "The value of rotate.servers at the last rotation."),

@@ -41,7 +41,7 @@ public final class ClientType implements ResourceType {
     static final String TRUSTS_OTHERS = "trusts other servers";
 
     private static final Schema SCHEMA = Schema.of(
-            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the CA's key."),
+            optional(AuthoritySpec.KEY_TYPE, new Type.OneOf(KeyType.WORDS), "The type of the key."),
             optional(AuthoritySpec.VALID, new Type.Duration(), "The validity of a new client certificate."),
             optional(AuthoritySpec.ROTATION, new Type.Text(), "The value of rotate.clients at the last rotation."),
             Attribute.defaulted(

@@ -72,7 +72,7 @@ final class ServiceSchema {
             defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
 
     static final Schema SCHEMA = Schema.of(
-                    required("image", TEXT, "The Swarm image."),
+                    required("image", TEXT, "The container image."),
                     defaulted(
                             "resolve_image",
                             new Type.OneOf(ImagePolicy.WORDS),

@@ -199,7 +199,7 @@ class StackBlockTest {
                         "compose.yaml:2:17: File cannot be read; There is no file a.txt.",
                         "compose.yaml:2:37: Wrong secret; \"secrets.b\" is to hold the variable B, which is not set.",
                         "compose.yaml:3:12: Wrong config; \"configs.c\" says what it holds by one of file, environment and content, or is external.",
-                        "compose.yaml:1:13: Missing key; \"services.web\" does not say: The image of its containers.");
+                        "compose.yaml:1:13: Missing key; \"services.web\" does not say: The container image.");
     }
 
     @Test
