@@ -1,7 +1,6 @@
 package io.skep.swarm.status;
 
 import java.util.List;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,16 +32,26 @@ final class Amounts {
             case "replicated" -> mode.path("Replicated").path("Replicas").asLong(1);
             case "replicated-job" ->
                 mode.path("ReplicatedJob").path("TotalCompletions").asLong(1);
-            case "global" ->
-                // The replacement of a failed task is "ready" until the restart delay is over.
-                tasks.stream()
-                        .filter(task -> Set.of("running", "ready").contains(desired(task)))
-                        .map(task -> task.path("NodeID").asString(""))
-                        .distinct()
-                        .count();
+            case "global" -> globalSlots(tasks);
             default ->
                 tasks.stream().filter(task -> desired(task).equals("complete")).count();
         };
+    }
+
+    /** The replacement of a failed task is "ready" until the restart delay is over. During an update it is so beside the running task. */
+    private static long globalSlots(List<ObjectNode> tasks) {
+        List<String> running = nodesOf(tasks, "running");
+        return running.size()
+                + nodesOf(tasks, "ready").stream()
+                        .filter(node -> !running.contains(node))
+                        .count();
+    }
+
+    private static List<String> nodesOf(List<ObjectNode> tasks, String desired) {
+        return tasks.stream()
+                .filter(task -> desired(task).equals(desired))
+                .map(task -> task.path("NodeID").asString(""))
+                .toList();
     }
 
     private static String desired(ObjectNode task) {
