@@ -99,8 +99,9 @@ class ScreenTest {
         screen.on(new Event.Stopping(2));
 
         assertThat(shown)
-                .hasToString("Stopping. The 2 running steps are finished first, and no new one is begun."
-                        + " To break them off too, press Ctrl-C again.\n");
+                .hasToString(
+                        "Stopping. The 2 running steps are finished first, and no new one is begun. Waiting ends now."
+                                + " To break them off too, press Ctrl-C again.\n");
     }
 
     @Test
