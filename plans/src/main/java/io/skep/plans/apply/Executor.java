@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Carries out steps: each when everything before it is done, several at once up to a limit, never two with the same target. A failure
- * stops what comes after it and, except in a teardown, every {@linkplain Step#disruptive disruptive} step. Steps run in virtual threads; whoever ends one takes the next itself, and others are
+ * stops what comes after it and, except in a teardown, every {@linkplain Step#disruptive disruptive} step. Steps run in virtual threads; a thread that finishes one takes the next, and others are
  * started only for what is ready beyond that, so that a chain wakes nobody. The work grows with the number of steps and edges, not with their square.
  */
 final class Executor {

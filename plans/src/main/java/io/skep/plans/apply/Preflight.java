@@ -14,7 +14,7 @@ public interface Preflight {
     Preflight NONE = (_, _) -> {};
 
     /**
-     * Fails with {@link Unfit} where the plan would certainly come to grief; whoever made this is told of lesser things. Must not wait long for a host
+     * Fails with {@link Unfit} if the plan is certain to fail; lesser problems are reported as warnings. Must not wait long for a host
      * that does not answer, and must ask nothing where the plan touches nothing it could judge.
      *
      * @param context with the results of the refresh that has just ended
