@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Builds and runs the picocli command line with no more subcommands than the words typed need. */
-final class CommandLines {
+public final class CommandLines {
     private final Surroundings around;
     private final PrintWriter out;
     private final PrintWriter err;
@@ -60,9 +60,9 @@ final class CommandLines {
         return words;
     }
 
-    /** With every subcommand. */
-    CommandLine whole() {
-        return commandLine(Subcommands.ALL);
+    /** Returns the command line with every subcommand, for completion scripts and generated documentation. */
+    public static CommandLine whole(Surroundings around) {
+        return new CommandLines(around).commandLine(Subcommands.ALL);
     }
 
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {

@@ -11,17 +11,13 @@ import java.util.regex.Pattern;
 
 /** Where words are meant for Docker Machine's commands: behind {@code skep machine}, and all of them where skep is started as docker-machine. */
 final class MachineStart {
-    private static final String NAME = "docker-machine";
+    
     private static final String WORD = "machine";
     private static final Pattern CHDIR = Pattern.compile("--?chdir=(.+)");
     private static final int INTERRUPTED = 130;
 
     private MachineStart() {}
 
-    /** Whether skep was started under Docker Machine's name. */
-    static boolean isDockerMachine() {
-        return Path.of(typed()).endsWith(NAME);
-    }
 
     /** Runs {@code [-chdir=DIR] machine ...}; empty, with nothing done, where another command was typed. */
     static OptionalInt run(List<String> typed, Surroundings around) {

@@ -29,7 +29,7 @@ public final class Main {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // Else picocli has every jar searched for Groovy.
         System.setProperty("picocli.disable.closures", "true");
-        if (MachineStart.isDockerMachine()) {
+        if (Skep.startedAsDockerMachine()) {
             return MachineStart.runDockerMachine(typed, Surroundings.ours(out, err));
         }
         List<String> arguments = Arguments.normalise(typed);

@@ -14,7 +14,7 @@ final class ManPages {
 
     public static void main(String[] arguments) throws IOException {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandLine skep = new CommandLines(Surroundings.ours(discarded, discarded)).whole();
+        CommandLine skep = CommandLines.whole(Surroundings.ours(discarded, discarded));
         setVersion(skep);
         System.exit(ManPageGenerator.generateManPage(
                 new File(arguments[0]), null, new boolean[0], true, skep.getCommandSpec()));

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import io.skep.cli.command.Connections;
 import io.skep.cli.simulated.RoutedHosts;
-import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulated.SimulatedFleet;
 import io.skep.cli.simulated.WorldHosts;
 import io.skep.drivers.HostType;
 import io.skep.drivers.rules.DataPathOpen;
@@ -67,13 +67,13 @@ public record Rooms(
     }
 
     /** The same rooms, whose hosts are all in a simulated world. */
-    public static Rooms in(SimulatedWorld world) {
+    public static Rooms in(SimulatedFleet world) {
         Rooms real = real();
         return new Rooms(real.list, real.blocks, real.rules, (_, _) -> new WorldHosts(world));
     }
 
     /** These rooms for a trial run: every host is in a simulated world, whichever driver the topology names. */
-    public Rooms simulating(SimulatedWorld world) {
+    public Rooms simulating(SimulatedFleet world) {
         List<BlockType> simulated = blocks.stream()
                 .map(each -> each instanceof HostBlock ? new HostBlock(true) : each)
                 .toList();

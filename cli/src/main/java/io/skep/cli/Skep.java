@@ -1,5 +1,10 @@
 package io.skep.cli;
 
+import io.skep.cli.machine.DockerMachine;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 import static io.skep.plans.remote.Command.quoted;
 
 import io.skep.cli.command.Keeping;
@@ -102,7 +107,7 @@ public final class Skep {
 
     /** How to type skep again for the same folder, as in {@code ./skep -chdir=shop}. */
     public String typed() {
-        String word = MachineStart.isDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
+        String word = startedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
         String program = quoted(List.of(word));
         return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoted(List.of(chdir.toString()));
     }
@@ -113,10 +118,6 @@ public final class Skep {
         return file.startsWith(here) ? here.relativize(file) : file;
     }
 
-    /** The command line with every subcommand, not only the one that was typed. */
-    public CommandLine wholeCommandLine() {
-        return new CommandLines(around).whole();
-    }
 
     /** The word skep before any subcommand, however deep. */
     public static Skep of(CommandSpec command) {
@@ -134,5 +135,10 @@ public final class Skep {
 
     boolean helpAsked() {
         return help;
+    }
+
+    /** Whether skep was started under Docker Machine's name. */
+    static boolean startedAsDockerMachine() {
+        return Path.of(System.getProperty("skep.typed", "skep")).endsWith("docker-machine");
     }
 }

@@ -115,7 +115,7 @@ final class Subcommands {
                     "Other commands",
                     List.of(
                             new Subcommand("machine", MachineWords::new),
-                            new Subcommand("completion", CompletionCommand::new),
+                            new Subcommand("completion", () -> new CompletionCommand(CommandLines::whole)),
                             new Subcommand("version", VersionCommand::new))));
 
     static final List<Subcommand> ALL =

@@ -88,6 +88,6 @@ class HelpTest {
 
     private static CommandLine skep() {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        return new CommandLines(Surroundings.ours(discarded, discarded)).whole();
+        return CommandLines.whole(Surroundings.ours(discarded, discarded));
     }
 }

@@ -1,5 +1,13 @@
 package io.skep.drivers;
 
+import io.skep.plans.plan.Plan;
+import io.skep.plans.plan.PlannedStep;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
 import io.skep.drivers.digitalocean.DigitalOceanDriver;
 import io.skep.drivers.generic.GenericDriver;
 import io.skep.drivers.lab.LabDriver;
@@ -79,5 +87,18 @@ public final class Drivers {
         TreeSet<String> names = new TreeSet<>(FOLDERS.names());
         names.addAll(BY_NAME.keySet());
         return names;
+    }
+
+    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
+    public static List<LocalSetup> localSetupFor(Plan plan) throws InterruptedException {
+        record Request(String driver, Entries settings) {}
+        Set<Request> checked = new HashSet<>();
+        Set<LocalSetup> needed = new LinkedHashSet<>();
+        for (PlannedStep planned : plan.steps()) {
+            if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
+                needed.addAll(named(host.driver()).localSetup(host.settings()));
+            }
+        }
+        return List.copyOf(needed);
     }
 }

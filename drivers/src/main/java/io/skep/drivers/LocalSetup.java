@@ -21,16 +21,4 @@ public interface LocalSetup {
     /** Installs or starts the software, or fails with a {@link io.skep.plans.failure.UserError} that says why it could not. */
     void run(Consumer<String> progress) throws InterruptedException;
 
-    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
-    static List<LocalSetup> neededBy(Plan plan) throws InterruptedException {
-        record Request(String driver, Entries settings) {}
-        Set<Request> checked = new HashSet<>();
-        Set<LocalSetup> needed = new LinkedHashSet<>();
-        for (PlannedStep planned : plan.steps()) {
-            if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
-                needed.addAll(Drivers.named(host.driver()).localSetup(host.settings()));
-            }
-        }
-        return List.copyOf(needed);
-    }
 }

@@ -1,9 +1,11 @@
 package io.skep.cli.command;
 
+import java.util.function.Function;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
@@ -17,9 +19,15 @@ public final class CompletionCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli before call()
     private Skep skep;
 
+    private final Function<Surroundings, CommandLine> allCommands;
+
+    public CompletionCommand(Function<Surroundings, CommandLine> allCommands) {
+        this.allCommands = allCommands;
+    }
+
     @Override
     public Integer call() {
-        skep.around().out().print(AutoComplete.bash("skep", skep.wholeCommandLine()));
+        skep.around().out().print(AutoComplete.bash("skep", allCommands.apply(skep.around())));
         skep.around().out().flush();
         return ExitCode.SUCCESS.number();
     }

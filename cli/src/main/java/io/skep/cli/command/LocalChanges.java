@@ -1,5 +1,7 @@
 package io.skep.cli.command;
 
+import io.skep.drivers.Drivers;
+
 import io.skep.drivers.LocalSetup;
 import io.skep.plans.apply.Preflight;
 import io.skep.plans.failure.UserError;
@@ -11,7 +13,7 @@ import java.util.stream.Collectors;
 record LocalChanges(List<LocalSetup> setups) {
 
     static LocalChanges neededBy(Plan plan) throws InterruptedException {
-        return new LocalChanges(LocalSetup.neededBy(plan));
+        return new LocalChanges(Drivers.localSetupFor(plan));
     }
 
     void announce(Report report) {

@@ -33,7 +33,7 @@ final class PersonReport implements Report {
         this.view = view;
         this.compactWarnings = compactWarnings;
         this.paint = terminal.paint();
-        this.screen = terminal.screen(around.out(), around.pace()::now);
+        this.screen = Screen.of(terminal,around.out(), around.pace()::now);
         this.ticker = Ticker.start(screen, terminal.period());
         this.err = around.err();
     }

@@ -1,5 +1,7 @@
 package io.skep.cli.command;
 
+import io.skep.plans.state.store.local.LocalStore;
+
 import io.skep.cli.Skep;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.store.Stores;
@@ -93,7 +95,7 @@ final class Workspaces {
     }
 
     private boolean hasState(Workspace workspace) {
-        return Stores.hasLocalState(workspace.folder())
+        return LocalStore.exists(workspace.folder())
                 || remote.filter(backend -> Stores.hasRemoteState(
                                 backend.settings().inWorkspace(workspace.name()), backend.environment()))
                         .isPresent();

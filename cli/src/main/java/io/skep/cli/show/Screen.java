@@ -1,5 +1,7 @@
 package io.skep.cli.show;
 
+import java.io.PrintWriter;
+import java.time.InstantSource;
 import io.skep.plans.apply.Listener;
 
 /**
@@ -17,4 +19,11 @@ public interface Screen extends Listener, AutoCloseable {
     /** Ends the redrawing; nothing is shown afterwards. */
     @Override
     void close();
+
+    /** Returns live progress for an interactive terminal, and plain lines for anything else. */
+    static Screen of(Terminal terminal, PrintWriter out, InstantSource clock) {
+        return terminal.writes()
+                ? new LiveScreen(out, terminal.paint(), clock)
+                : new PlainScreen(out, terminal.paint(), clock);
+    }
 }

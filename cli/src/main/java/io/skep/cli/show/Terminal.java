@@ -35,10 +35,6 @@ public record Terminal(boolean writes, boolean reads, Paint paint) {
         return new Terminal(watched, in, watched && !plain ? Paint.COLOURED : Paint.PLAIN);
     }
 
-    /** The screen that fits. */
-    public Screen screen(PrintWriter out, InstantSource clock) {
-        return writes ? new LiveScreen(out, paint, clock) : new PlainScreen(out, paint, clock);
-    }
 
     /** How often that screen wants to be ticked. */
     public Duration period() {

@@ -31,11 +31,11 @@ final class Faults implements Fate {
 
     private final Map<String, Double> rates = new TreeMap<>();
     private final SplittableRandom random;
-    private final SimulatedWorld world;
+    private final SimulatedFleet world;
     private final Pace pace;
 
     /** Reads {@code fail=0.1,seed=7}. */
-    Faults(String text, String host, SimulatedWorld world, Pace pace) {
+    Faults(String text, String host, SimulatedFleet world, Pace pace) {
         for (String part : text.split(",", -1)) {
             String[] sides = part.split("=", 2);
             rates.put(sides[0], Double.parseDouble(sides[1]));

@@ -17,14 +17,14 @@ public final class PassingFaults implements Fate {
     private final Map<String, Faults> byPlace = new ConcurrentHashMap<>();
     private volatile Optional<Passing> passing = Optional.empty();
 
-    private record Passing(String rates, SimulatedWorld world) {}
+    private record Passing(String rates, SimulatedFleet world) {}
 
     public PassingFaults(Pace pace) {
         this.pace = pace;
     }
 
     /** From now on these faults strike; {@code rates} are as a machine keeps them: {@code fail=0.1,seed=7}. */
-    public void begin(String rates, SimulatedWorld world) {
+    public void begin(String rates, SimulatedFleet world) {
         byPlace.clear();
         passing = Optional.of(new Passing(rates, world));
     }

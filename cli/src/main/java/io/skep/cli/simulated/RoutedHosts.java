@@ -24,7 +24,7 @@ public final class RoutedHosts implements Connections {
     private final Supplier<Connections> others;
     private final Supplier<Machines> machines = this::machines;
     private @Nullable WorldFile file;
-    private @Nullable SimulatedWorld world;
+    private @Nullable SimulatedFleet world;
     private @Nullable Connections other;
 
     /** @param others makes the connections to hosts that are not simulated */
@@ -39,12 +39,12 @@ public final class RoutedHosts implements Connections {
         return world().machines();
     }
 
-    private synchronized SimulatedWorld world() {
-        SimulatedWorld known = world;
+    private synchronized SimulatedFleet world() {
+        SimulatedFleet known = world;
         if (known == null) {
             WorldFile opened = new WorldFile(ownFolder.resolve("simulated").resolve("world"));
             file = opened;
-            known = SimulatedWorld.kept(ownFolder, opened, pace);
+            known = SimulatedFleet.kept(ownFolder, opened, pace);
             world = known;
         }
         return known;

@@ -18,11 +18,11 @@ final class SimulatedConnection implements Connection {
 
     private static final Output FULL = new Output(1, "E: Write error - write (28: No space left on device)\n", "");
 
-    private final SimulatedWorld world;
+    private final SimulatedFleet world;
     private final int number;
     private final String name;
 
-    SimulatedConnection(SimulatedWorld world, int number, String name) {
+    SimulatedConnection(SimulatedFleet world, int number, String name) {
         this.world = world;
         this.number = number;
         this.name = name;

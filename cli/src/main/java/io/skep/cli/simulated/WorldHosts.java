@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /** The connections of one run into a world that outlives it. */
-public record WorldHosts(SimulatedWorld world) implements Connections {
+public record WorldHosts(SimulatedFleet world) implements Connections {
 
     @Override
     public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {

@@ -2,7 +2,7 @@ package io.skep.cli.tests;
 
 import io.skep.cli.Rooms;
 import io.skep.cli.simulated.PassingFaults;
-import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulated.SimulatedFleet;
 import io.skep.cli.simulated.WorldHosts;
 import io.skep.plans.apply.Logins;
 import io.skep.plans.apply.Resolving;
@@ -35,7 +35,7 @@ final class TestWorld implements AutoCloseable {
     private final Path folder;
     private final FakePace pace = new FakePace();
     private final PassingFaults faults = new PassingFaults(pace);
-    private final SimulatedWorld world;
+    private final SimulatedFleet world;
     private final Rooms rooms;
     private final StateStore store;
 
@@ -47,7 +47,7 @@ final class TestWorld implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot make a folder for the simulated world", failed);
         }
-        this.world = SimulatedWorld.inMemory(ownFolder(), pace, faults);
+        this.world = SimulatedFleet.inMemory(ownFolder(), pace, faults);
         this.rooms = real.simulating(world);
         this.store = new LocalStore(ownFolder(), rooms.types(), pace);
     }

@@ -1,5 +1,6 @@
 package io.skep.cli.compatibility;
 
+import io.skep.cli.CommandLines;
 import io.skep.cli.Skep;
 import io.skep.cli.command.Surroundings;
 import java.io.PrintWriter;
@@ -28,7 +29,7 @@ final class CommandList {
     static SortedSet<String> current(Path scratch) {
         SortedSet<String> lines = new TreeSet<>();
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        add(lines, "", Skep.in(scratch, Surroundings.ours(discarded, discarded)).wholeCommandLine());
+        add(lines, "", CommandLines.whole(Surroundings.ours(discarded, discarded)));
         addMachine(lines, scratch);
         return lines;
     }

@@ -103,6 +103,6 @@ record Access(Site site) {
 
     /** A reference is kept without its kind, and with it where it leads into a module. */
     private static String address(String reference) {
-        return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
+        return reference.startsWith("module.") ? reference : "host." + reference;
     }
 }

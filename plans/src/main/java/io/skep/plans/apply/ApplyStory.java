@@ -56,7 +56,7 @@ public final class ApplyStory {
             State state = noted(stored, plan.terms().notes());
             stale.against(new Resolution(setting.resolving(), looked.facts()::of));
             Sight refreshedView =
-                    new Sight(setting, Ownership.of(state, plan.topology()), looked.facts(), looked.seen());
+                    new Sight(setting, state.ownership(plan.topology()), looked.facts(), looked.seen());
             preflight.over(plan, new DefaultPreflightContext(refreshedView, new Redaction()));
             Bookkeeping bookkeeping = new Bookkeeping(plan, looked.facts(), setting.resolving());
             List<JournalEntry> refreshed = bookkeeping.refreshed(state, looked.seen(), form);
@@ -152,7 +152,7 @@ public final class ApplyStory {
             Book book,
             StoredForm form,
             Promised promised) {
-        Ownership ownership = Ownership.of(state, plan.topology());
+        Ownership ownership = state.ownership(plan.topology());
         Set<Address> deleted = plan.changes().stream()
                 .filter(Change.Delete.class::isInstance)
                 .map(Change::address)

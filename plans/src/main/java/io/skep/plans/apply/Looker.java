@@ -52,7 +52,7 @@ public final class Looker {
     /** Looks, and returns when every look has ended. When it is interrupted, the looks are too. Fails with UserError, before it looks, where
      * the topology has another name than the state. */
     public Looked look(State state, SortedMap<Address, Resource> wanted, String topology) throws InterruptedException {
-        return new Round(state, wanted, Ownership.of(state, topology), new TreeMap<>(), true, false).look();
+        return new Round(state, wanted, state.ownership(topology), new TreeMap<>(), true, false).look();
     }
 
     /**
@@ -68,12 +68,12 @@ public final class Looker {
             SortedMap<Address, String> imports,
             boolean looks)
             throws InterruptedException {
-        return new Round(state, wanted, Ownership.of(state, topology), imports, looks, true).look();
+        return new Round(state, wanted, state.ownership(topology), imports, looks, true).look();
     }
 
     /** Through which more can be looked at after a round, as what was seen and learned then stands. */
     public Window window(State state, Looked looked) {
-        return new Sight(setting, Ownership.of(state, state.topology()), looked.facts(), looked.seen());
+        return new Sight(setting, state.ownership(state.topology()), looked.facts(), looked.seen());
     }
 
     private final class Round {

@@ -24,7 +24,7 @@ public record Reach(Setting setting, Window window) {
             facts.learn(address, recorded.outputs());
             believed.put(address, new Seen.Present(recorded.spec(), recorded.outputs()));
         });
-        return new Reach(setting, new Sight(setting, Ownership.of(state, state.topology()), facts, believed));
+        return new Reach(setting, new Sight(setting, state.ownership(state.topology()), facts, believed));
     }
 
     /** A host on which something is to be run; one that does not answer at once is not waited for. */

@@ -60,7 +60,7 @@ public final class RecoverStory {
                 .orElseGet(() -> empty(topology, lineage.orElseGet(() -> onlyLineage(listed))));
         State withListed = adopting(listed, known);
         Looked looked = new Looker(setting).look(withListed, topology.resources(), topology.name());
-        Sight sight = new Sight(setting, Ownership.of(withListed, topology.name()), looked.facts(), looked.seen());
+        Sight sight = new Sight(setting, withListed.ownership(topology.name()), looked.facts(), looked.seen());
         State withWanted = adoptingSeen(looked, topology, withListed, sight);
         State all = adopting(listed(sight, true), withWanted);
         known.resources().keySet().forEach(address -> explain(address, sight(looked, address)));

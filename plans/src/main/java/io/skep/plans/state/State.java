@@ -1,5 +1,7 @@
 package io.skep.plans.state;
 
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import java.util.Collections;
@@ -50,5 +52,21 @@ public record State(
     /** Returns whether nothing was ever applied: the first plan creates such a state, also in place of one that was lost. */
     public boolean neverApplied() {
         return serial == 0 && resources.isEmpty();
+    }
+
+    /**
+     * Returns the labels that mark this state's resources, for a topology of the given name.
+     *
+     * @throws UserError if the state has resources that were created under another name, which is the only one that finds them
+     */
+    public Ownership ownership(String topologyName) {
+        if (!resources.isEmpty() && !topology.equals(topologyName)) {
+            throw new UserError("The topology is called \"" + topologyName
+                    + "\", but everything in its state was made under the name \""
+                    + topology + "\" and can only be found by it. Nothing was done. Set skep { name = \""
+                    + topology
+                    + "\" } in the topology, or destroy it under that name before it gets the new one.");
+        }
+        return new Ownership(topologyName, lineage);
     }
 }

@@ -102,7 +102,7 @@ final class AddressReading {
                     .orElse(diagnostic));
             return Optional.empty();
         }
-        String name = BlockInstances.ONLY_NAME;
+        String name = Declarations.ONLY_NAME;
         if (type.named()) {
             if (!(steps.peek() instanceof GetAttribute get)) {
                 return wrong("After \"" + word + "\" must come a name, as in " + word + ".web.", written);

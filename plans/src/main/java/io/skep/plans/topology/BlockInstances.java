@@ -27,8 +27,6 @@ import java.util.function.Supplier;
 /** A block of a topology with its instances, computed when the first reference asks for them. */
 final class BlockInstances {
 
-    /** The name of the resource of a block without label: {@code swarm.cluster}. */
-    static final String ONLY_NAME = "cluster";
 
     static final Set<String> META = Set.of("for_each", "count", "depends_on");
 
@@ -80,7 +78,7 @@ final class BlockInstances {
     }
 
     private String name() {
-        return block.labels().isEmpty() ? ONLY_NAME : block.labels().getFirst().text();
+        return block.labels().isEmpty() ? Declarations.ONLY_NAME : block.labels().getFirst().text();
     }
 
     /** The instances; empty where something is wrong with one, which is then reported. */

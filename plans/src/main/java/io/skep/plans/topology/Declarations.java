@@ -1,5 +1,20 @@
 package io.skep.plans.topology;
 
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Lifecycle;
+import io.skep.plans.schema.Decoded;
+import io.skep.plans.schema.SchemaCheck;
+import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.value.Convert;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
@@ -21,6 +36,9 @@ import java.util.TreeSet;
 
 /** What the documents of a topology declare, sorted by kind and name; nothing is evaluated yet. */
 final class Declarations {
+    /** The name of the resource of a block without label: {@code swarm.cluster}. */
+    static final String ONLY_NAME = "cluster";
+
 
     private static final List<String> WORDS =
             List.of("skep", "variable", "locals", "output", "module", "moved", "removed", "import", "check", "policy");
@@ -77,7 +95,7 @@ final class Declarations {
         return policies;
     }
 
-    /** Blocks of registered types by type and label; a block without label is under {@link BlockInstances#ONLY_NAME}. */
+    /** Blocks of registered types by type and label; a block without label is under {@link Declarations#ONLY_NAME}. */
     SortedMap<String, SortedMap<String, Block>> blocks() {
         return blocks;
     }
@@ -169,7 +187,7 @@ final class Declarations {
             named(block, named);
         } else {
             unlabelled(block);
-            Block first = named.putIfAbsent(BlockInstances.ONLY_NAME, block);
+            Block first = named.putIfAbsent(ONLY_NAME, block);
             if (first != null) {
                 duplicate(block, first.header());
             }

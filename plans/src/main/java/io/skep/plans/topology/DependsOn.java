@@ -80,7 +80,7 @@ final class DependsOn {
             return List.of();
         }
         String name = reference.names().isEmpty()
-                ? BlockInstances.ONLY_NAME
+                ? Declarations.ONLY_NAME
                 : reference.names().getFirst();
         BlockInstances block = named.get(name);
         if (block == null) {

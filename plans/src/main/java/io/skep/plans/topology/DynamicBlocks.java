@@ -31,7 +31,6 @@ import java.util.TreeMap;
  */
 final class DynamicBlocks {
 
-    static final String WORD = "dynamic";
 
     private static final Set<String> ATTRIBUTES = Set.of("for_each", "iterator", "labels");
     private static final Set<String> BLOCKS = Set.of("content");
@@ -63,7 +62,7 @@ final class DynamicBlocks {
     /** Whether one stands in a body, however deep. */
     static boolean standsIn(Body body) {
         for (Block inner : body.blocks()) {
-            if (inner.type().equals(WORD) || standsIn(inner.body())) {
+            if (inner.type().equals(TopologyShapes.DYNAMIC) || standsIn(inner.body())) {
                 return true;
             }
         }
@@ -75,7 +74,7 @@ final class DynamicBlocks {
         body.attributes().forEach(attribute -> attributes.add(copied ? copy(attribute, scope) : attribute));
         List<Block> blocks = new ArrayList<>();
         for (Block block : body.blocks()) {
-            if (block.type().equals(WORD)) {
+            if (block.type().equals(TopologyShapes.DYNAMIC)) {
                 blocks.addAll(expanded(block, scope));
             } else {
                 blocks.add(with(block, block.type(), block.labels(), inside(block.body(), scope, copied)));

@@ -92,7 +92,7 @@ public final class EarlySettings {
     }
 
     private String workspace() {
-        return environment.getOrDefault("SKEP_WORKSPACE", TopologyName.DEFAULT);
+        return environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
     }
 
     private StateSettings unnamed(Path folder) {

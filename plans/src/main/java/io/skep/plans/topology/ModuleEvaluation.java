@@ -164,7 +164,7 @@ final class ModuleEvaluation {
                             name,
                             new BlockInstances(type, block, place, this::scope, evaluation, dependsOn, lifecycles)));
             blocks.put(type.name(), named);
-            BlockInstances only = named.get(BlockInstances.ONLY_NAME);
+            BlockInstances only = named.get(Declarations.ONLY_NAME);
             if (type.named()) {
                 roots.put(type.name(), new BlockGroup(type.name(), named));
             } else if (only != null) {

@@ -1,5 +1,15 @@
 package io.skep.plans.topology;
 
+
+
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Range;
+import io.skep.plans.text.syntax.Block;
+import io.skep.plans.text.syntax.Literal;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +26,8 @@ import java.util.TreeMap;
  */
 public record StateSettings(
         String topology, String workspace, Optional<Place> place, Encryption encryption, Name name) {
+    public static final String DEFAULT_WORKSPACE = "default";
+
 
     /** Creates the settings of a topology that declares its name. */
     public StateSettings(String topology, String workspace, Optional<Place> place, Encryption encryption) {
@@ -32,7 +44,7 @@ public record StateSettings(
     /** Returns these settings for a topology with the given name. */
     public StateSettings named(Name other) {
         return new StateSettings(
-                TopologyName.inWorkspace(other.text(), workspace), workspace, place, encryption, other);
+                nameInWorkspace(other.text(), workspace), workspace, place, encryption, other);
     }
 
     /** Returns these settings for a topology whose full name, with the workspace's suffix, is known from a saved plan. */
@@ -42,12 +54,12 @@ public record StateSettings(
 
     /** Returns the settings of the same topology in another workspace. */
     public StateSettings inWorkspace(String other) {
-        return new StateSettings(TopologyName.inWorkspace(name.text(), other), other, place, encryption, name);
+        return new StateSettings(nameInWorkspace(name.text(), other), other, place, encryption, name);
     }
 
     private static String withoutSuffix(String topology, String workspace) {
         String suffix = "-" + workspace;
-        return !workspace.equals(TopologyName.DEFAULT) && topology.endsWith(suffix)
+        return !workspace.equals(DEFAULT_WORKSPACE) && topology.endsWith(suffix)
                 ? topology.substring(0, topology.length() - suffix.length())
                 : topology;
     }
@@ -106,5 +118,14 @@ public record StateSettings(
                 words = List.copyOf(words);
             }
         }
+    }
+
+    /** Appends the suffix of a workspace other than the default one. */
+    static String nameInWorkspace(String name, String workspace) {
+        return workspace.equals(DEFAULT_WORKSPACE) ? name : shortened(name, 62 - workspace.length()) + "-" + workspace;
+    }
+
+    static String shortened(String name, int most) {
+        return name.substring(0, Math.min(name.length(), most));
     }
 }

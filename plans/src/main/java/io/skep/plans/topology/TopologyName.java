@@ -15,7 +15,6 @@ final class TopologyName {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
 
-    static final String DEFAULT = "default";
 
     private final List<Block> settings;
     private final Evaluation evaluation;
@@ -27,13 +26,9 @@ final class TopologyName {
 
     /** The written name, else the folder's; in a workspace other than the usual one with its name behind. */
     String of(Path folder, String workspace) {
-        return inWorkspace(of(folder).text(), workspace);
+        return StateSettings.nameInWorkspace(of(folder).text(), workspace);
     }
 
-    /** Appends the suffix of a workspace other than the default one. */
-    static String inWorkspace(String name, String workspace) {
-        return workspace.equals(DEFAULT) ? name : shortened(name, 62 - workspace.length()) + "-" + workspace;
-    }
 
     /** Returns the declared name, or else the directory's. */
     StateSettings.Name of(Path folder) {
@@ -61,10 +56,7 @@ final class TopologyName {
                 .map(Path::toString)
                 .orElse("");
         String clean = name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
-        return clean.isEmpty() ? "topology" : shortened(clean, 63);
+        return clean.isEmpty() ? "topology" : StateSettings.shortened(clean, 63);
     }
 
-    private static String shortened(String name, int most) {
-        return name.substring(0, Math.min(name.length(), most));
-    }
 }

@@ -154,7 +154,7 @@ public final class TopologyReader {
             Map<String, Setting> settings,
             ModuleFolders modules,
             Map<String, String> kept) {
-        String workspace = environment.getOrDefault("SKEP_WORKSPACE", TopologyName.DEFAULT);
+        String workspace = environment.getOrDefault("SKEP_WORKSPACE", StateSettings.DEFAULT_WORKSPACE);
         ThisMachine outside = new ThisMachine(environment, folder);
         FolderBeside beside = new FolderBeside(folder, environment, kept, files);
         return new TopologyEvaluation(

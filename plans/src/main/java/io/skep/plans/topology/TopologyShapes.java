@@ -1,5 +1,26 @@
 package io.skep.plans.topology;
 
+import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.Range;
+import io.skep.plans.text.eval.Scope;
+import io.skep.plans.text.syntax.Attribute;
+import io.skep.plans.text.syntax.Block;
+import io.skep.plans.text.syntax.Body;
+import io.skep.plans.text.syntax.Expression;
+import io.skep.plans.text.syntax.Label;
+import io.skep.plans.text.syntax.Parentheses;
+import io.skep.plans.text.syntax.TupleConstructor;
+import io.skep.plans.text.syntax.Variable;
+import io.skep.plans.text.value.Convert;
+import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.Set;
+
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.data.BlockShape;
@@ -12,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Which names of a topology are blocks, for YAML and JSON. */
 final class TopologyShapes {
+    static final String DYNAMIC = "dynamic";
+
 
     private TopologyShapes() {}
 
@@ -65,7 +88,7 @@ final class TopologyShapes {
     }
 
     private static BlockShapes inside(Schema schema) {
-        return name -> name.equals(DynamicBlocks.WORD)
+        return name -> name.equals(DYNAMIC)
                 ? Optional.of(dynamic(schema))
                 : schema.block(name).map(TopologyShapes::shape);
     }

@@ -100,7 +100,7 @@ public final class EngineBlock implements BlockType {
                             SORTED_TEXTS,
                             "Users to add to the docker group. This gives them root access to the host."),
                     optional(
-                            Rootless.ATTRIBUTE,
+                            EngineSpec.ROOTLESS,
                             new Type.Text(),
                             "Run the engine in rootless mode as this user. Not possible in a swarm."))
             .withBlock(EngineSource.REPOSITORY, false, false, EngineSource.REPOSITORY_SCHEMA)
@@ -150,7 +150,7 @@ public final class EngineBlock implements BlockType {
 
     @Override
     public List<Resource> resources(Item item) {
-        EngineSpec.problems(item.body())
+        EngineSpecReader.problems(item.body())
                 .forEach(problem -> item.problems()
                         .error("Wrong engine settings", item.address() + ": " + problem + ".", item.place()));
         Range version = item.written().getOrDefault(EngineSpec.VERSION, item.place());

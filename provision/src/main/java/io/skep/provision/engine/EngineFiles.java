@@ -1,5 +1,11 @@
 package io.skep.provision.engine;
 
+import io.skep.provision.engine.BroughtFile;
+import io.skep.provision.engine.EngineInstaller;
+import io.skep.provision.engine.LocatedFile;
+import io.skep.provision.engine.PackageScript;
+import io.skep.provision.facts.HostFacts;
+
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Connection;
@@ -20,7 +26,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param dropIn the file with the environment of the service, see {@link EnvironmentFile}; empty where there is none
  * @param tls where it listens for clients with certificates, and its own
  */
-record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
+public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
+    /** The directory that holds every installed version of the static binaries. */
+    public static final String STATIC_VERSIONS = "/usr/local/libexec/skep-docker";
+
+    /** The symbolic link to the version in use. */
+    public static final String STATIC_BINARIES = STATIC_VERSIONS + "/current";
+
 
     static final String DAEMON = "/etc/docker/daemon.json";
     static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep.conf";

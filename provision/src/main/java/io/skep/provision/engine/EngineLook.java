@@ -66,7 +66,7 @@ record EngineLook(Window window, Target target) {
                 .with(EngineSource.BUNDLE.word(), packed(EngineSource.BUNDLE, host))
                 .with(EngineSpec.PRELOAD, preload(host, status))
                 .with(
-                        Rootless.ATTRIBUTE,
+                        EngineSpec.ROOTLESS,
                         Rootless.user(host).<Value>map(Values::text).orElse(Value.NOTHING))
                 .with(EngineSpec.USERS, DockerGroup.seen(host, target));
         return new Seen.Present(

@@ -1,5 +1,9 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.RemoteException;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
@@ -17,6 +21,8 @@ import java.util.stream.Stream;
 
 /** From the block to the spec, and what is in a spec. Pure. */
 final class EngineSpec {
+    static final String ROOTLESS = "rootless";
+
 
     static final String PROFILE = "profile";
     static final String RUNNING = "running";
@@ -50,7 +56,7 @@ final class EngineSpec {
             VERSION,
             PRELOAD,
             USERS,
-            Rootless.ATTRIBUTE,
+            ROOTLESS,
             RUNNING,
             RESTART_DUE,
             ON_FAILURE,
@@ -62,7 +68,6 @@ final class EngineSpec {
             EngineSource.ARCHIVE.word(),
             EngineSource.BUNDLE.word(),
             EngineSource.SCRIPT.word());
-    private static final Set<String> NAMES = names();
 
     private EngineSpec() {}
 
@@ -71,76 +76,12 @@ final class EngineSpec {
         return Values.textOf(spec, ON_FAILURE).filter(ROLLBACK::equals).isPresent();
     }
 
-    /** What is written in the block over what its profile says; maps by key. What neither says is absent. */
-    static Entries of(Entries body) {
-        Entries profile = Values.entriesOf(body, PROFILE);
-        TreeMap<String, Value> spec = new TreeMap<>();
-        for (String name : NAMES) {
-            Value merged = merged(profile.get(name), body.get(name));
-            if (!(merged instanceof Nothing)) {
-                spec.put(name, merged);
-            }
-        }
-        if (spec.get("data_root") instanceof Value.Text(String root) && root.length() > 1) {
-            spec.put("data_root", Values.text(root.replaceFirst("/+$", "")));
-        }
-        if (spec.get(TLS) instanceof Entries tls) {
-            spec.put(TLS, tls.with(CERTIFICATE, Values.text(ServerCertificate.VALID)));
-        }
-        if (spec.get("proxy") instanceof Entries proxy) {
-            spec.put("proxy", ServiceDropIn.withNear(proxy));
-        }
-        spec.put(RUNNING, TRUE);
-        return Hardening.under(new Entries(spec));
-    }
 
     /** Where an engine is to listen for clients with certificates, in a spec whose values are known. */
     static Optional<ListenAddress> listen(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::of);
     }
 
-    /** What is wrong with a block beyond its schema. */
-    static List<String> problems(Entries body) {
-        List<String> problems = new ArrayList<>();
-        Value profile = Values.revealed(body.get(PROFILE));
-        if (!(profile instanceof Nothing) && !(profile instanceof Entries)) {
-            problems.add("\"profile\" must be an engine profile, such as engine.small");
-        }
-        // A reference also holds what every block's value holds: its name, and which resource it is.
-        if (profile instanceof Entries referred) {
-            Values.textOf(referred, "resource")
-                    .filter(resource -> !resource.startsWith(EngineType.KIND + "."))
-                    .ifPresent(resource -> problems.add("\"profile\" is " + resource + ", which is no engine profile"));
-        }
-        Entries spec = of(body);
-        if (!(spec.get(Hardening.ATTRIBUTE) instanceof Nothing)) {
-            problems.add(Hardening.UNFIT);
-        }
-        for (String option : Values.entriesOf(spec, "options").entries().keySet()) {
-            if (option.equals("hosts")) {
-                problems.add("\"hosts\" in options clashes with the engine's service; write tls { listen } instead");
-            } else if (DaemonSettings.attributeOf(option).isPresent()) {
-                problems.add("options has \"" + option + "\"; write it as \""
-                        + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
-            }
-        }
-        problems.addAll(SourceProblems.of(spec));
-        problems.addAll(TlsProblems.of(spec));
-        problems.addAll(Rootless.problems(spec));
-        Values.textsOf(spec, USERS).stream()
-                .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))
-                .forEach(name -> problems.add("users has \"" + name + "\", which is no name of a user"));
-        Set<String> variables = Values.entriesOf(spec, "environment").entries().keySet();
-        variables.stream()
-                .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
-                .forEach(name -> problems.add("environment has \"" + name + "\", which is no name of a variable"));
-        Set<String> proxied = new TreeSet<>(ServiceDropIn.PROXIES.values());
-        proxied.retainAll(variables);
-        if (!Values.entriesOf(spec, "proxy").entries().isEmpty()) {
-            proxied.forEach(name -> problems.add("environment has \"" + name + "\" beside a proxy block; keep one"));
-        }
-        return problems;
-    }
 
     /** The settings of {@code before} that {@code after} has no more: what must be taken back. */
     static Entries dropped(Entries before, Entries after) {
@@ -172,19 +113,11 @@ final class EngineSpec {
         return new Entries(rest);
     }
 
-    private static Value merged(Value profile, Value own) {
+    static Value merged(Value profile, Value own) {
         if (own instanceof Nothing) {
             return profile;
         }
         return own instanceof Entries over && profile instanceof Entries under ? under.overlaidWith(over) : own;
     }
 
-    private static Set<String> names() {
-        TreeSet<String> names = new TreeSet<>();
-        Stream.concat(
-                        EngineBlock.SETTINGS.attributes().stream().map(Attribute::name),
-                        EngineBlock.SETTINGS.blocks().stream().map(Nested::name))
-                .forEach(names::add);
-        return names;
-    }
 }

@@ -125,7 +125,7 @@ final class EngineSteps {
     private static List<Step> making(Address address, Entries spec, Entries before, Extent extent) {
         Set<Part> parts = extent.parts();
         List<Step> steps = new ArrayList<>();
-        boolean otherUser = !spec.get(Rootless.ATTRIBUTE).equals(before.get(Rootless.ATTRIBUTE));
+        boolean otherUser = !spec.get(EngineSpec.ROOTLESS).equals(before.get(EngineSpec.ROOTLESS));
         if (otherUser || (Rootless.asked(spec) && parts.contains(Part.PROGRAMS))) {
             steps.add(new ChangeEngineUser(address, spec));
         }

@@ -51,13 +51,13 @@ public final class EngineType implements ResourceType {
             Range place,
             Range version,
             Diagnostics problems) {
-        for (String problem : EngineSpec.problems(engineBody)) {
+        for (String problem : EngineSpecReader.problems(engineBody)) {
             problems.error("Wrong engine settings", hostAddress + ": " + problem + ".", place);
         }
         KnownBad.warning(hostAddress, engineBody, version).ifPresent(problems::add);
         TreeSet<Address> all = new TreeSet<>(needs);
         all.add(hostAddress);
-        return new Resource(hostAddress.as(KIND), EngineSpec.of(engineBody), all, place.toString());
+        return new Resource(hostAddress.as(KIND), EngineSpecReader.of(engineBody), all, place.toString());
     }
 
     /**

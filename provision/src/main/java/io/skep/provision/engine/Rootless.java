@@ -16,7 +16,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Rootless {
 
-    static final String ATTRIBUTE = "rootless";
 
     /** The file with the user's name. */
     static final String MARK = "/etc/docker/skep-rootless";
@@ -29,7 +28,7 @@ public final class Rootless {
 
     /** Whom a spec names; empty for root. */
     static Optional<String> user(Entries spec) {
-        return Values.textOf(spec, ATTRIBUTE);
+        return Values.textOf(spec, EngineSpec.ROOTLESS);
     }
 
     /** Whom a host names; empty for root. */
@@ -39,7 +38,7 @@ public final class Rootless {
 
     /** Whether a spec names somebody, known by now or not. */
     static boolean asked(Entries spec) {
-        return !(spec.get(ATTRIBUTE) instanceof Value.Nothing);
+        return !(spec.get(EngineSpec.ROOTLESS) instanceof Value.Nothing);
     }
 
     /**

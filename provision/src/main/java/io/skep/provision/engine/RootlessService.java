@@ -13,7 +13,7 @@ final class RootlessService {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** Where the engine finds its programs: Debian keeps Docker's script apart. */
-    private static final String PATH = BinaryArchive.CURRENT
+    private static final String PATH = EngineFiles.STATIC_BINARIES
             + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/share/docker.io/contrib";
 
     private static final String UNIT = """

@@ -268,6 +268,6 @@ class EngineTlsTest {
     }
 
     private static Entries spec(Map<String, Value> tls) {
-        return EngineSpec.of(Entries.of(Map.of("tls", Entries.of(tls))));
+        return EngineSpecReader.of(Entries.of(Map.of("tls", Entries.of(tls))));
     }
 }

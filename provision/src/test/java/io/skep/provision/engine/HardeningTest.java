@@ -58,7 +58,7 @@ class HardeningTest {
         for (Value options : List.of(secret, later)) {
             assertThat(Specs.problems(ASKED.with("options", options)))
                     .containsExactly("host.real: " + Hardening.UNFIT + ".");
-            assertThat(EngineSpec.of(ASKED.with("options", options)).get("options"))
+            assertThat(EngineSpecReader.of(ASKED.with("options", options)).get("options"))
                     .isEqualTo(options);
         }
         assertThat(Specs.problems(Entries.NONE.with("hardening", later))).hasSize(1);

@@ -42,11 +42,11 @@ class HostNetworkTest {
                 .isPresent();
         assertThat(List.of("alpha", "10.0.0.5:0", "10.0.0.5:70000", "", ":2376", "tcp://10.0.0.5"))
                 .allSatisfy(wrong -> assertThat(ListenAddress.of(wrong)).isEmpty());
-        assertThat(EngineSpec.problems(Entries.of(Map.of("tls", Entries.NONE))))
+        assertThat(EngineSpecReader.problems(Entries.of(Map.of("tls", Entries.NONE))))
                 .singleElement()
                 .asString()
                 .contains("does not say where the engine is to listen");
-        assertThat(EngineSpec.problems(Entries.of(Map.of(
+        assertThat(EngineSpecReader.problems(Entries.of(Map.of(
                         "tls",
                         Entries.of(Map.of("listen", Values.text("eth0"), "sans", Values.texts(List.of("a b")))),
                         "options",

@@ -66,7 +66,7 @@ final class Authority {
         if (Stream.of(wanted, recorded).allMatch(each -> each.get("ca") instanceof Value.Nothing)) {
             return;
         }
-        String root = root(cluster);
+        String root = Cluster.rootCertificate(cluster);
         String shown = Stream.of(wanted, recorded)
                 .flatMap(each -> Values.textOf(Values.entriesOf(each, "ca"), "certificate").stream())
                 .filter(each -> same(each, root))
@@ -120,9 +120,6 @@ final class Authority {
         return Optional.empty();
     }
 
-    static String root(JsonNode cluster) {
-        return cluster.path("TLSInfo").path("TrustRoot").asString("");
-    }
 
     /** Whether two texts in PEM hold the same, however their lines are broken. */
     private static boolean same(String one, String other) {

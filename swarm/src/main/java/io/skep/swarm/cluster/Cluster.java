@@ -1,5 +1,19 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.apply.World;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value;
+import io.skep.swarm.document.Seeing;
+import io.skep.swarm.document.Writing;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.Route;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
 import io.skep.plans.apply.Window;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Planned;
@@ -50,7 +64,7 @@ public final class Cluster {
 
     /** What is recorded of its certificate authority. */
     static Entries authority(Membership membership) {
-        return Entries.NONE.with(CA_DIGEST, Values.text(digest(Authority.root(membership.cluster()))));
+        return Entries.NONE.with(CA_DIGEST, Values.text(digest(rootCertificate(membership.cluster()))));
     }
 
     /** The digest of a trust root as join tokens carry it: SHA-256 over the PEM text in base 36, 50 letters. */
@@ -62,5 +76,9 @@ public final class Cluster {
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
         }
+    }
+
+    static String rootCertificate(JsonNode cluster) {
+        return cluster.path("TLSInfo").path("TrustRoot").asString("");
     }
 }

@@ -58,15 +58,15 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
             labels.retain(Values.textMapOf(wanted, "labels").keySet());
         }
         new Writing(wanted, current).text("availability", "Availability");
-        if (Values.textOf(wanted, "role").filter(NodeType.MANAGER::equals).isPresent()) {
-            current.put("Role", NodeType.MANAGER);
+        if (Values.textOf(wanted, "role").filter(Memberships.MANAGER::equals).isPresent()) {
+            current.put("Role", Memberships.MANAGER);
         }
         return current;
     }
 
     private static Optional<Entries> settled(ObjectNode entry, Entries wanted) {
         boolean manager =
-                Values.textOf(wanted, "role").filter(NodeType.MANAGER::equals).isPresent();
+                Values.textOf(wanted, "role").filter(Memberships.MANAGER::equals).isPresent();
         return Optional.of(entry)
                 .filter(found -> Memberships.state(found).equals("ready"))
                 .filter(found -> !manager || Memberships.reachable(found))

@@ -34,7 +34,7 @@ record FormerAddress(Address node, String told, String port, String now) {
 
     /** All of them, among the recorded managers that answer. */
     static List<FormerAddress> all(World world) throws RemoteException, InterruptedException {
-        Route managers = Route.to("/nodes").filtered(Map.of("role", List.of(NodeType.MANAGER)));
+        Route managers = Route.to("/nodes").filtered(Map.of("role", List.of(Memberships.MANAGER)));
         List<FormerAddress> found = new ArrayList<>();
         for (ObjectNode entry : Managers.act(world, manager -> manager.list(managers))) {
             String seenFrom = entry.path("Status").path("Addr").asString("");

@@ -32,7 +32,7 @@ record Invitation(JoinToken token, List<String> managers) {
         JsonNode tokens = manager.object(Route.to("/swarm")).path("JoinTokens");
         JoinToken token;
         try {
-            token = JoinToken.parse(tokens.path(role.equals(NodeType.MANAGER) ? "Manager" : "Worker")
+            token = JoinToken.parse(tokens.path(role.equals(Memberships.MANAGER) ? "Manager" : "Worker")
                     .asString(""));
         } catch (IllegalArgumentException broken) {
             throw new RemoteException(manager.host() + ": " + broken.getMessage(), false);
@@ -40,7 +40,7 @@ record Invitation(JoinToken token, List<String> managers) {
         check(manager, world, token);
         List<String> managers = new ArrayList<>();
         // Of thousands of nodes only the managers are of interest, and each of those thousands asks this.
-        Route route = Route.to("/nodes").filtered(Map.of("role", List.of(NodeType.MANAGER)));
+        Route route = Route.to("/nodes").filtered(Map.of("role", List.of(Memberships.MANAGER)));
         for (ObjectNode entry : manager.list(route)) {
             if (Memberships.reachable(entry)) {
                 managers.add(entry.path("ManagerStatus").path("Addr").asString(""));

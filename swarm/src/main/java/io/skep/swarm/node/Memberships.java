@@ -1,5 +1,21 @@
 package io.skep.swarm.node;
 
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+import io.skep.plans.apply.Step;
+import io.skep.plans.resource.Change;
+import io.skep.plans.resource.Difference;
+import io.skep.plans.resource.Planned;
+import io.skep.plans.resource.Resource;
+import io.skep.plans.resource.ResourceType;
+import io.skep.plans.resource.Seen;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.swarm.cluster.Cluster;
+import java.util.ArrayList;
+import java.util.Map;
+
 import io.skep.plans.apply.Window;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -17,6 +33,8 @@ import tools.jackson.databind.JsonNode;
 
 /** A node's entry in the swarm as the spec and the outputs say it; pure. */
 final class Memberships {
+    static final String MANAGER = "manager";
+
 
     static final String JOINED = "joined";
     static final String LOCKED = "locked";
@@ -117,7 +135,7 @@ final class Memberships {
     }
 
     static boolean manager(JsonNode entry) {
-        return entry.path("Spec").path("Role").asString("").equals(NodeType.MANAGER);
+        return entry.path("Spec").path("Role").asString("").equals(MANAGER);
     }
 
     static boolean reachable(JsonNode entry) {

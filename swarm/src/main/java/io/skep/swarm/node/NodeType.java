@@ -28,11 +28,10 @@ import java.util.TreeSet;
 /** Kind {@code node}: the membership of {@code host.X} in the swarm is {@code node.X}. Its identity is the node id. */
 public final class NodeType implements ResourceType {
 
-    static final String MANAGER = "manager";
 
     /** What may be written in the block {@code swarm} of a host. */
     public static final Schema BLOCK = Schema.of(
-            required("role", new Type.OneOf(List.of(MANAGER, "worker")), "Manager or worker."),
+            required("role", new Type.OneOf(List.of(Memberships.MANAGER, "worker")), "Manager or worker."),
             defaulted(
                     "labels",
                     new Type.MapOf(new Type.Text(), true),
@@ -202,7 +201,7 @@ public final class NodeType implements ResourceType {
     }
 
     static boolean manager(Entries spec) {
-        return Values.textOf(spec, "role").filter(MANAGER::equals).isPresent();
+        return Values.textOf(spec, "role").filter(Memberships.MANAGER::equals).isPresent();
     }
 
     @Override

@@ -88,7 +88,7 @@ record NodeUpdate(Change.Update change, Planned planned) {
             steps.add(new UnlockNode(address));
         }
         String role = Values.textOf(after, "role").orElse("");
-        if (role.equals(NodeType.MANAGER)
+        if (role.equals(Memberships.MANAGER)
                 && !Values.textOf(change.before(), "role").orElse(role).equals(role)) {
             steps.add(new PromoteNode(address));
         } else if (demotes() && !demotedBefore(address, planned)) {

@@ -35,7 +35,7 @@ public record PromoteNode(Address address) implements Step {
                         true);
             }
             return manager.revise(
-                    Memberships.route(id), Memberships.update(id), current -> current.put("Role", NodeType.MANAGER));
+                    Memberships.route(id), Memberships.update(id), current -> current.put("Role", Memberships.MANAGER));
         });
         return Patience.until(
                 world,

@@ -54,14 +54,14 @@ public record RenewAddresses(Address address) implements Step {
         String id = Memberships.requiredId(world, former.node());
         boolean lent = !Memberships.manager(there.object(Memberships.route(helper)));
         if (lent) {
-            ask(there, helper, NodeType.MANAGER);
+            ask(there, helper, Memberships.MANAGER);
             await(world, address, () -> asked(there, helper, Memberships::reachable));
         }
         guard(beside, former, id);
         ask(beside, id, "worker");
         await(world, former.node(), () -> asked(beside, id, entry -> !entry.has("ManagerStatus")));
         await(world, former.node(), () -> Optional.of(Membership.of(there)).filter(own -> !own.manager()));
-        ask(beside, id, NodeType.MANAGER);
+        ask(beside, id, Memberships.MANAGER);
         await(world, former.node(), () -> asked(beside, id, Memberships::reachable));
         if (lent) {
             ask(there, helper, "worker");

@@ -109,7 +109,7 @@ public final class SwarmPreflight {
 
     /** A plan that changes a host or an engine may be what brings the managers back, and an election ends by itself. */
     private List<Diagnostic> withoutManager(Managers.Found.Silent silent) {
-        List<Address> managers = window.having("node", "role", NodeType.MANAGER).stream()
+        List<Address> managers = window.having("node", "role", Memberships.MANAGER).stream()
                 .map(node -> node.as("host"))
                 .toList();
         List<Address> stopped =

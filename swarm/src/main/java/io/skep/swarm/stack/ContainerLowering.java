@@ -44,7 +44,7 @@ final class ContainerLowering {
         written.service().get(key).ifPresent(value -> {
             Yaml.text(value)
                     .map(text -> split(written, text, value.range()))
-                    .orElseGet(() -> Optional.of(Written.texts(value)))
+                    .orElseGet(() -> Optional.of(Yaml.texts(value)))
                     .ifPresentOrElse(
                             words -> written.draft().put(attribute, Values.texts(words), key, written.place(key)),
                             () -> written.wrong(
@@ -72,7 +72,7 @@ final class ContainerLowering {
     /** The engine's names of capabilities begin with CAP_, people's mostly do not. */
     private static void capabilities(Written written, String key) {
         written.service().get(key).ifPresent(value -> {
-            List<String> names = Written.texts(value).stream()
+            List<String> names = Yaml.texts(value).stream()
                     .map(name -> name.strip().toUpperCase(Locale.ROOT))
                     .map(name -> name.equals("ALL") || name.startsWith("CAP_") ? name : "CAP_" + name)
                     .toList();
@@ -96,7 +96,7 @@ final class ContainerLowering {
     /** {@code NAME:ADDRESS} and {@code NAME=ADDRESS}, or a mapping of names to one or several addresses. */
     private static void hosts(Written written) {
         written.service().get("extra_hosts").ifPresent(value -> {
-            List<String> hosts = Written.texts(Merge.hosts(value)).stream()
+            List<String> hosts = Yaml.texts(Merge.hosts(value)).stream()
                     .map(host -> host.replaceFirst(":\\[(.+)]$", ":$1"))
                     .toList();
             written.draft().put("hosts", Values.texts(hosts), "extra_hosts", written.place("extra_hosts"));
@@ -112,7 +112,7 @@ final class ContainerLowering {
                             .block("dns", key, written.place(key))
                             .ifPresent(dns -> dns.put(
                                     attributes.getOrDefault(key, key),
-                                    Values.texts(Written.texts(value)),
+                                    Values.texts(Yaml.texts(value)),
                                     key,
                                     written.place(key))));
         }

@@ -77,7 +77,7 @@ final class DeployLowering {
                 .ifPresent(value -> draft.put(
                         "constraints",
                         Values.texts(
-                                Written.texts(value).stream().map(String::strip).toList()),
+                                Yaml.texts(value).stream().map(String::strip).toList()),
                         "deploy.placement.constraints",
                         placement.place("constraints")));
         Written.scalar(

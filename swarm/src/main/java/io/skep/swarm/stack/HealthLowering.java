@@ -30,7 +30,7 @@ final class HealthLowering {
     private static List<String> command(Mapping check) {
         return check.get("test")
                 .map(test ->
-                        Yaml.text(test).map(text -> List.of("CMD-SHELL", text)).orElseGet(() -> Written.texts(test)))
+                        Yaml.text(test).map(text -> List.of("CMD-SHELL", text)).orElseGet(() -> Yaml.texts(test)))
                 .orElse(List.of());
     }
 }

@@ -54,7 +54,7 @@ final class Lowering {
         TreeMap<String, Entry> used = new TreeMap<>();
         stack.model().mapping("services").entries().forEach((_, entry) -> {
             if (entry.value() instanceof Mapping service) {
-                used.putAll(NetworksLowering.of(service));
+                used.putAll(Merge.networks(service));
             }
         });
         used.replaceAll((key, entry) -> stack.declared("networks", key)
@@ -67,7 +67,7 @@ final class Lowering {
         boolean declared = stack.declared("networks", key).isPresent();
         if (!(entry.value() instanceof Mapping network)
                 || StackNames.external(network)
-                || !(declared || key.equals(NetworksLowering.DEFAULT))) {
+                || !(declared || key.equals(Merge.DEFAULT_NETWORK))) {
             return Optional.empty();
         }
         BlockType block = NetworkType.block();

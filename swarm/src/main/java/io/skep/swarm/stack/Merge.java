@@ -1,5 +1,13 @@
 package io.skep.swarm.stack;
 
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.Range;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Set;
+
 import io.skep.swarm.stack.Yaml.Entry;
 import io.skep.swarm.stack.Yaml.Items;
 import io.skep.swarm.stack.Yaml.Kind;
@@ -15,6 +23,9 @@ import java.util.stream.Stream;
 
 /** Merges what several files say, the later over the earlier; pure. Every value keeps the place it came from. */
 final class Merge {
+    /** The network of services that name none. */
+    static final String DEFAULT_NETWORK = "default";
+
 
     private Merge() {}
 
@@ -155,7 +166,7 @@ final class Merge {
     static Yaml hosts(Yaml value) {
         Stream<Yaml> hosts = value instanceof Mapping mapping
                 ? mapping.entries().entrySet().stream()
-                        .flatMap(host -> Written.texts(host.getValue().value()).stream()
+                        .flatMap(host -> Yaml.texts(host.getValue().value()).stream()
                                 .<Yaml>map(address -> Yaml.text(
                                         host.getKey() + ":" + address,
                                         host.getValue().place())))
@@ -188,5 +199,19 @@ final class Merge {
                 : key.equals("volumes") ? ShortVolume.parse(text).target() : text;
         String directory = key.equals("secrets") ? "/run/secrets/" : "/";
         return target.startsWith("/") ? target : directory + target;
+    }
+
+    /** The networks of a service by their keys in the file. */
+    static SequencedMap<String, Entry> networks(Mapping service) {
+        Mapping named = service.get("networks").map(Merge::names).orElse(null) instanceof Mapping mapping
+                ? mapping
+                : new Mapping(Map.of(), service.range());
+        boolean none = named.entries().isEmpty() && service.text("network_mode").isEmpty();
+        return none
+                ? new Mapping(
+                                Map.of(DEFAULT_NETWORK, new Entry(service.range(), new Mapping(Map.of(), service.range()))),
+                                service.range())
+                        .entries()
+                : named.entries();
     }
 }

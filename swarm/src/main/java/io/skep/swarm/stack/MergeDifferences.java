@@ -109,7 +109,7 @@ record MergeDifferences(DeployDifferences differences) {
     }
 
     private void networks(Mapping earlier, Mapping later) {
-        NetworksLowering.of(later).forEach((name, entry) -> {
+        Merge.networks(later).forEach((name, entry) -> {
             Mapping before = earlier.mapping("networks").mapping(name);
             if (later.get("networks").isEmpty()
                     || earlier.mapping("networks").get(name).isEmpty()) {
@@ -128,7 +128,7 @@ record MergeDifferences(DeployDifferences differences) {
     }
 
     private static List<String> aliases(Mapping attachment) {
-        return attachment.get("aliases").map(Written::texts).orElse(List.of());
+        return attachment.get("aliases").map(Yaml::texts).orElse(List.of());
     }
 
     /** Docker keeps one entry per source; the specification keeps one per target. */

@@ -15,32 +15,17 @@ import java.util.Set;
 /** The networks a service joins, in each of which it has its own short name; {@code default} where it names none. */
 final class NetworksLowering {
 
-    /** The network of services that name none. */
-    static final String DEFAULT = "default";
 
     /** An engine starts no container that has an alias on one of these networks. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private NetworksLowering() {}
 
-    /** The networks of a service by their keys in the file. */
-    static SequencedMap<String, Entry> of(Mapping service) {
-        Mapping named = service.get("networks").map(Merge::names).orElse(null) instanceof Mapping mapping
-                ? mapping
-                : new Mapping(Map.of(), service.range());
-        boolean none = named.entries().isEmpty() && service.text("network_mode").isEmpty();
-        return none
-                ? new Mapping(
-                                Map.of(DEFAULT, new Entry(service.range(), new Mapping(Map.of(), service.range()))),
-                                service.range())
-                        .entries()
-                : named.entries();
-    }
 
     static void lower(Written written) {
-        of(written.service()).forEach((key, entry) -> {
+        Merge.networks(written.service()).forEach((key, entry) -> {
             Optional<Mapping> declared = written.stack().declared("networks", key);
-            if (declared.isEmpty() && !key.equals(DEFAULT)) {
+            if (declared.isEmpty() && !key.equals(Merge.DEFAULT_NETWORK)) {
                 written.wrong("networks", "There is no \"" + key + "\" among the networks of the file.", entry.place());
                 return;
             }
@@ -54,7 +39,7 @@ final class NetworksLowering {
     private static void join(Written written, String key, Address address, Mapping settings, Range place) {
         List<String> aliases =
                 new ArrayList<>(PREDEFINED.contains(address.name()) ? List.of() : List.of(written.name()));
-        settings.get("aliases").map(Written::texts).ifPresent(aliases::addAll);
+        settings.get("aliases").map(Yaml::texts).ifPresent(aliases::addAll);
         written.draft().block("network", "networks", place).ifPresent(network -> {
             network.put("source", Values.text(StackNames.reference(address)), "source", place)
                     .put(

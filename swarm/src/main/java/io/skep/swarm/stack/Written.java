@@ -40,7 +40,7 @@ record Written(String name, Mapping service, Draft draft, StackModel stack) {
 
     /** A key of the service that holds a list, or one text, as an attribute. */
     void texts(String key, String attribute) {
-        service.get(key).ifPresent(value -> draft.put(attribute, Values.texts(texts(value)), key, place(key)));
+        service.get(key).ifPresent(value -> draft.put(attribute, Values.texts(Yaml.texts(value)), key, place(key)));
     }
 
     /** A key of the service that holds names and texts as an attribute. */
@@ -73,12 +73,7 @@ record Written(String name, Mapping service, Draft draft, StackModel stack) {
         stack.leftOut().problems().add(Diagnostic.warning(summary, "\"" + path(key) + "\": " + why, place));
     }
 
-    /** The texts of a list, or of one text. */
-    static List<String> texts(Yaml value) {
-        return Yaml.items(value).stream()
-                .flatMap(item -> Yaml.text(item).stream())
-                .toList();
-    }
+    
 
     /** Names and texts; a name without a value has an empty text. */
     static Entries dictionary(Yaml value) {

@@ -133,4 +133,9 @@ sealed interface Yaml {
     static List<Yaml> items(Yaml value) {
         return value instanceof Items list ? list.items() : nothing(value) ? List.of() : List.of(value);
     }
+
+    /** Returns the strings of a sequence, or a scalar as a list of one. */
+    static List<String> texts(Yaml value) {
+        return items(value).stream().flatMap(item -> text(item).stream()).toList();
+    }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.state.store;
 
+import io.skep.plans.topology.StateSettings;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.Locked;
 import io.skep.plans.failure.UserError;
@@ -41,7 +42,7 @@ final class RemoteStore extends KeptStore {
     /** A local state that was left behind would be taken for none, and everything would be created twice. */
     @Override
     protected Optional<State> earlier() {
-        if (Stores.hasLocalState(ownFolder)) {
+        if (LocalStore.exists(ownFolder)) {
             throw new UserError("There is no state in " + place() + " yet, but there is one in " + ownFolder
                     + ". Nothing was changed. To move it, type: skep state migrate");
         }
@@ -51,7 +52,7 @@ final class RemoteStore extends KeptStore {
     /** Also registers the workspace, which an earlier release or {@code SKEP_WORKSPACE} may have created. */
     @Override
     public Lock lock(String operation, Duration patience) throws InterruptedException {
-        if (!workspace.equals(Stores.DEFAULT_WORKSPACE)) {
+        if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
             try {
                 registry.get().add(workspace);
             } catch (UserError | Locked refused) {

@@ -24,7 +24,6 @@ public final class Stores {
     /** The remote ones. A new one is a line here and a folder beside this one. */
     private static final List<StoreType> TYPES = List.of(new PostgresType(), new S3Type(), new HttpType());
 
-    static final String DEFAULT_WORKSPACE = "default";
 
     private Stores() {}
 
@@ -54,7 +53,7 @@ public final class Stores {
 
     /** Returns the backend's list of workspaces, or nothing for the local backend, where they are directories. */
     public static Optional<WorkspaceRegistry> workspaces(StateSettings settings, Asked around) {
-        return settings.place().map(_ -> new WorkspaceRegistry(shelf(settings.inWorkspace(DEFAULT_WORKSPACE), around)));
+        return settings.place().map(_ -> new WorkspaceRegistry(shelf(settings.inWorkspace(StateSettings.DEFAULT_WORKSPACE), around)));
     }
 
     /** Returns whether a remote backend holds a state for these settings. Needs no encryption key. */
@@ -62,10 +61,6 @@ public final class Stores {
         return !Names.SNAPSHOT.numbersIn(shelf(settings, around).names()).isEmpty();
     }
 
-    /** Returns whether a workspace's directory holds a state. */
-    public static boolean hasLocalState(Path ownFolder) {
-        return Files.exists(ownFolder.resolve("state")) || Files.exists(ownFolder.resolve("state.json"));
-    }
 
     /** Returns whether only the name of the topology's directory selects the state in its backend. */
     public static boolean keyedByDirectory(StateSettings settings) {
@@ -135,6 +130,6 @@ public final class Stores {
 
     /** What is around, for {@link #of}. */
     public static Asked around(Map<String, String> environment, Path home, io.skep.plans.apply.Pace pace) {
-        return new Asked(new TreeMap<>(), "", DEFAULT_WORKSPACE, environment, home, pace);
+        return new Asked(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.binaries;
 
+import io.skep.provision.engine.EngineFiles;
+
 import io.skep.plans.remote.Command;
 import io.skep.provision.engine.BroughtFile;
 import io.skep.provision.engine.EngineInstaller;
@@ -18,10 +20,8 @@ import java.util.Optional;
 public record BinaryArchive(LocatedFile archive) implements EngineInstaller {
 
     /** Where all that were installed are. */
-    public static final String ALL = "/usr/local/libexec/skep-docker";
+    public static final String ALL = EngineFiles.STATIC_VERSIONS;
 
-    /** The link to the folder that is in use. */
-    public static final String CURRENT = ALL + "/current";
 
     @Override
     public boolean fits(HostFacts facts) {
@@ -128,7 +128,7 @@ public record BinaryArchive(LocatedFile archive) implements EngineInstaller {
                 for name in docker dockerd; do ln -sfn "%1$s/$name" "/usr/bin/$name"; done
                 systemctl start docker.socket && systemctl restart docker.service || echo 'the engine does not start'
                 """.formatted(
-                        CURRENT,
+                        EngineFiles.STATIC_BINARIES,
                         chosen[0],
                         Command.quoted(List.of(Units.SOCKET)),
                         Command.quoted(List.of(Units.SERVICE)),
@@ -137,12 +137,12 @@ public record BinaryArchive(LocatedFile archive) implements EngineInstaller {
 
     @Override
     public Command came() {
-        return Command.reading("test", "-L", CURRENT);
+        return Command.reading("test", "-L", EngineFiles.STATIC_BINARIES);
     }
 
     @Override
     public Command current() {
-        return Command.reading("sh", "-c", "[ \"$(readlink " + CURRENT + ")\" = " + folder() + " ]");
+        return Command.reading("sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + folder() + " ]");
     }
 
     /** Nobody else upgrades it. */
@@ -172,6 +172,6 @@ public record BinaryArchive(LocatedFile archive) implements EngineInstaller {
                 rm -f /etc/systemd/system/docker.socket /etc/systemd/system/docker.service /usr/bin/docker /usr/bin/dockerd
                 systemctl daemon-reload
                 rm -rf %s
-                """.formatted(CURRENT, ALL)));
+                """.formatted(EngineFiles.STATIC_BINARIES, ALL)));
     }
 }

@@ -1,5 +1,7 @@
 package io.skep.provision.engine.binaries;
 
+import io.skep.provision.engine.EngineFiles;
+
 /**
  * The units of an engine whose programs come without any: see systemd.service(5), systemd.socket(5), and of dockerd the flag {@code -H fd://}. The
  * engine starts the containerd that stands beside it by itself, and finds all its programs in its own folder first.
@@ -43,7 +45,7 @@ final class Units {
 
             [Install]
             WantedBy=multi-user.target
-            """.formatted(BinaryArchive.CURRENT);
+            """.formatted(EngineFiles.STATIC_BINARIES);
 
     private Units() {}
 }

@@ -1,5 +1,20 @@
 package io.skep.plans.state.store.local;
 
+import io.skep.plans.failure.UserError;
+import io.skep.plans.state.store.http.HttpType;
+import io.skep.plans.state.store.postgres.PostgresType;
+import io.skep.plans.state.store.remote.RemoteShelf;
+import io.skep.plans.state.store.remote.StoreType;
+import io.skep.plans.state.store.remote.StoreType.Asked;
+import io.skep.plans.state.store.s3.S3Type;
+import io.skep.plans.text.value.Spelling;
+import io.skep.plans.topology.StateSettings;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
 import io.skep.plans.apply.Pace;
 import io.skep.plans.resource.Types;
 import io.skep.plans.state.Journal;
@@ -66,5 +81,10 @@ public final class LocalStore extends KeptStore {
         State next = super.supersede(state);
         formatOne.replace();
         return next;
+    }
+
+    /** Returns whether a workspace's directory holds a state. */
+    public static boolean exists(Path ownFolder) {
+        return Files.exists(ownFolder.resolve("state")) || Files.exists(ownFolder.resolve("state.json"));
     }
 }
