@@ -1,8 +1,11 @@
 package io.skep.cli;
 
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.ControlCharacters;
-import io.skep.cli.show.EscapingWriter;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.Suggestions;
+import io.skep.cli.terminal.ControlCharacters;
+import io.skep.cli.terminal.EscapingWriter;
+import io.skep.cli.terminal.ExitCode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,18 +16,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Builds and runs the picocli command line with no more subcommands than the words typed need. */
 public final class CommandLines {
-    private final Surroundings around;
+    private final CommandContext around;
     private final PrintWriter out;
     private final PrintWriter err;
 
-    CommandLines(Surroundings around) {
+    CommandLines(CommandContext around) {
         this.around = around;
         // picocli decides by itself whether to color its help.
         this.out = EscapingWriter.unescaped(around.out());
         this.err = EscapingWriter.unescaped(around.err());
     }
 
-    /** Runs what was typed, in the normal spelling of {@link Arguments}, and answers the exit code's number. */
+    /** Runs what was typed, in the normal spelling of {@link ArgumentNormalizer}, and answers the exit code's number. */
     int run(List<String> typed) {
         List<String> arguments = helped(typed);
         Optional<String> command = commandIn(arguments);
@@ -44,7 +47,7 @@ public final class CommandLines {
             return skep.execute(arguments.toArray(String[]::new));
         } catch (Error fault) {
             // picocli hands over exceptions only.
-            return Failures.fault(fault, err);
+            return ExceptionHandler.fault(fault, err);
         }
     }
 
@@ -61,24 +64,24 @@ public final class CommandLines {
     }
 
     /** Returns the command line with every subcommand, for completion scripts and generated documentation. */
-    public static CommandLine whole(Surroundings around) {
+    public static CommandLine whole(CommandContext around) {
         return new CommandLines(around).commandLine(Subcommands.ALL);
     }
 
     private CommandLine commandLine(List<Subcommands.Subcommand> subcommands) {
-        CommandLine skep = new CommandLine(new Skep(around));
+        CommandLine skep = new CommandLine(new SkepCommand(around));
         subcommands.forEach(each -> skep.addSubcommand(each.name(), each.make().get()));
-        skep.getSubcommands().values().forEach(TerraformHabits::acceptDisplayFlags);
+        skep.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
         HelpLayout.apply(skep);
         return skep.setOverwrittenOptionsAllowed(true)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
                 .setParameterExceptionHandler((problem, _) -> misunderstood(problem))
-                .setExecutionExceptionHandler(new Failures());
+                .setExecutionExceptionHandler(new ExceptionHandler());
     }
 
-    /** The first word that is neither an option of {@link Skep} nor its value. */
+    /** The first word that is neither an option of {@link SkepCommand} nor its value. */
     private static Optional<String> commandIn(List<String> arguments) {
         int place = placeOfCommand(arguments);
         return place < 0 ? Optional.empty() : Optional.of(arguments.get(place));
@@ -100,8 +103,8 @@ public final class CommandLines {
 
     private int unknown(String command) {
         err.println("skep has no command \"" + ControlCharacters.escape(command) + "\"."
-                + TerraformHabits.forCommand(command)
-                        .or(() -> ClosestWord.to(command, Subcommands.names())
+                + TerraformHints.forCommand(command)
+                        .or(() -> Suggestions.to(command, Subcommands.names())
                                 .map(word -> "Did you mean \"" + word + "\"?"))
                         .map(advice -> " " + advice)
                         .orElse(""));
@@ -115,7 +118,7 @@ public final class CommandLines {
         PrintWriter err = command.getErr();
         err.println(ControlCharacters.escape(String.valueOf(problem.getMessage())));
         List<String> advice = problem instanceof UnmatchedArgumentException unmatched
-                ? TerraformHabits.forArguments(command.getCommandName(), unmatched.getUnmatched())
+                ? TerraformHints.forArguments(command.getCommandName(), unmatched.getUnmatched())
                 : List.of();
         advice.forEach(err::println);
         if (advice.isEmpty()) {

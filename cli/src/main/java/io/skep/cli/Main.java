@@ -1,6 +1,9 @@
 package io.skep.cli;
 
-import io.skep.cli.command.Surroundings;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.terminal.ExitCode;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,38 +20,38 @@ public final class Main {
         int exit = run(List.of(typed), out, err);
         // System.exit first sets up a logger, which takes longer than all of "skep version". Without it a thread of a
         // connection could keep the JVM alive; these words make none.
-        boolean connectionless = asksForVersion(Arguments.normalise(List.of(typed)))
+        boolean connectionless = asksForVersion(ArgumentNormalizer.normalise(List.of(typed)))
                 || List.of(typed).contains("validate");
         if (exit != ExitCode.SUCCESS.number() || !connectionless) {
             System.exit(exit);
         }
     }
 
-    static int run(List<String> typed, PrintWriter out, PrintWriter err) {
+    public static int run(List<String> typed, PrintWriter out, PrintWriter err) {
         // Libraries log to SLF4J; skep tells people itself, so no provider is packed and nobody needs to hear of that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         // Else picocli has every jar searched for Groovy.
         System.setProperty("picocli.disable.closures", "true");
-        if (Skep.startedAsDockerMachine()) {
-            return MachineStart.runDockerMachine(typed, Surroundings.ours(out, err));
+        if (SkepCommand.startedAsDockerMachine()) {
+            return MachineEntryPoint.runDockerMachine(typed, CommandContext.ours(out, err));
         }
-        List<String> arguments = Arguments.normalise(typed);
+        List<String> arguments = ArgumentNormalizer.normalise(typed);
         if (asksForVersion(arguments)) {
-            out.println(Version.text());
+            out.println(SkepVersion.text());
             return ExitCode.SUCCESS.number();
         }
-        HeadStart.begin();
-        return run(typed, Surroundings.ours(out, err));
+        ClassPreloader.begin();
+        return run(typed, CommandContext.ours(out, err));
     }
 
     /** Runs the words typed in surroundings of one's own and gives the number of an {@link ExitCode}. */
-    public static int run(List<String> typed, Surroundings around) {
-        OptionalInt machine = MachineStart.run(typed, around);
+    public static int run(List<String> typed, CommandContext around) {
+        OptionalInt machine = MachineEntryPoint.run(typed, around);
         if (machine.isPresent()) {
             return machine.getAsInt();
         }
-        List<String> arguments = EnvironmentWords.with(Arguments.normalise(typed), around.environment());
-        Surroundings escaping = around.escaping(
+        List<String> arguments = EnvironmentArguments.with(ArgumentNormalizer.normalise(typed), around.environment());
+        CommandContext escaping = around.escaping(
                 arguments.stream().takeWhile(argument -> !argument.equals("--")).anyMatch("--no-color"::equals));
         return new CommandLines(escaping).run(arguments);
     }

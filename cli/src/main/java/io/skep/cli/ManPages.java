@@ -1,6 +1,7 @@
 package io.skep.cli;
 
-import io.skep.cli.command.Surroundings;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepVersion;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,14 +15,14 @@ final class ManPages {
 
     public static void main(String[] arguments) throws IOException {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandLine skep = CommandLines.whole(Surroundings.ours(discarded, discarded));
+        CommandLine skep = CommandLines.whole(CommandContext.ours(discarded, discarded));
         setVersion(skep);
         System.exit(ManPageGenerator.generateManPage(
                 new File(arguments[0]), null, new boolean[0], true, skep.getCommandSpec()));
     }
 
     private static void setVersion(CommandLine command) {
-        command.getCommandSpec().version("skep " + Version.NUMBER);
+        command.getCommandSpec().version("skep " + SkepVersion.NUMBER);
         command.getSubcommands().values().forEach(ManPages::setVersion);
     }
 }

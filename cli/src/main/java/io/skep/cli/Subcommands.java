@@ -1,46 +1,46 @@
 package io.skep.cli;
 
-import io.skep.cli.command.ActivateCommand;
-import io.skep.cli.command.AdoptCommand;
-import io.skep.cli.command.ApplyCommand;
-import io.skep.cli.command.AuditCommand;
-import io.skep.cli.command.BundleCommand;
-import io.skep.cli.command.CompletionCommand;
-import io.skep.cli.command.ConfigCommand;
-import io.skep.cli.command.ConsoleCommand;
-import io.skep.cli.command.ContextCommand;
-import io.skep.cli.command.DestroyCommand;
-import io.skep.cli.command.DoctorCommand;
-import io.skep.cli.command.DrainCommand;
-import io.skep.cli.command.EnvCommand;
-import io.skep.cli.command.ExecCommand;
-import io.skep.cli.command.ExplainCommand;
-import io.skep.cli.command.FmtCommand;
-import io.skep.cli.command.ForceUnlockCommand;
-import io.skep.cli.command.GraphCommand;
-import io.skep.cli.command.ImportCommand;
-import io.skep.cli.command.InitCommand;
-import io.skep.cli.command.LockCommand;
-import io.skep.cli.command.LogsCommand;
-import io.skep.cli.command.MachineWords;
-import io.skep.cli.command.OrphansCommand;
-import io.skep.cli.command.OutputCommand;
-import io.skep.cli.command.PlanCommand;
-import io.skep.cli.command.PsCommand;
-import io.skep.cli.command.RebalanceCommand;
-import io.skep.cli.command.RecoverCommand;
-import io.skep.cli.command.RestartCommand;
-import io.skep.cli.command.ScpCommand;
-import io.skep.cli.command.ShowCommand;
-import io.skep.cli.command.SshCommand;
-import io.skep.cli.command.StartCommand;
-import io.skep.cli.command.StateCommand;
-import io.skep.cli.command.StatusCommand;
-import io.skep.cli.command.StopCommand;
-import io.skep.cli.command.SwarmCommand;
-import io.skep.cli.command.TestCommand;
-import io.skep.cli.command.ValidateCommand;
-import io.skep.cli.command.WorkspaceCommand;
+import io.skep.cli.command.connect.ConfigCommand;
+import io.skep.cli.command.connect.ContextCommand;
+import io.skep.cli.command.connect.EnvCommand;
+import io.skep.cli.command.connect.ExecCommand;
+import io.skep.cli.command.connect.ScpCommand;
+import io.skep.cli.command.connect.SshCommand;
+import io.skep.cli.command.inspect.AuditCommand;
+import io.skep.cli.command.inspect.DoctorCommand;
+import io.skep.cli.command.inspect.GraphCommand;
+import io.skep.cli.command.inspect.LogsCommand;
+import io.skep.cli.command.inspect.OutputCommand;
+import io.skep.cli.command.inspect.PsCommand;
+import io.skep.cli.command.inspect.ShowCommand;
+import io.skep.cli.command.inspect.StatusCommand;
+import io.skep.cli.command.operate.ActivateCommand;
+import io.skep.cli.command.operate.DrainCommand;
+import io.skep.cli.command.operate.RebalanceCommand;
+import io.skep.cli.command.operate.RestartCommand;
+import io.skep.cli.command.operate.StartCommand;
+import io.skep.cli.command.operate.StopCommand;
+import io.skep.cli.command.operate.SwarmCommand;
+import io.skep.cli.command.state.AdoptCommand;
+import io.skep.cli.command.state.ForceUnlockCommand;
+import io.skep.cli.command.state.ImportCommand;
+import io.skep.cli.command.state.LockCommand;
+import io.skep.cli.command.state.OrphansCommand;
+import io.skep.cli.command.state.RecoverCommand;
+import io.skep.cli.command.state.StateCommand;
+import io.skep.cli.command.state.WorkspaceCommand;
+import io.skep.cli.command.tools.BundleCommand;
+import io.skep.cli.command.tools.CompletionCommand;
+import io.skep.cli.command.tools.ConsoleCommand;
+import io.skep.cli.command.tools.ExplainCommand;
+import io.skep.cli.command.tools.FmtCommand;
+import io.skep.cli.command.tools.MachineStubCommand;
+import io.skep.cli.command.tools.TestCommand;
+import io.skep.cli.command.workflow.ApplyCommand;
+import io.skep.cli.command.workflow.DestroyCommand;
+import io.skep.cli.command.workflow.InitCommand;
+import io.skep.cli.command.workflow.PlanCommand;
+import io.skep.cli.command.workflow.ValidateCommand;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -114,7 +114,7 @@ final class Subcommands {
             new Group(
                     "Other commands",
                     List.of(
-                            new Subcommand("machine", MachineWords::new),
+                            new Subcommand("machine", MachineStubCommand::new),
                             new Subcommand("completion", () -> new CompletionCommand(CommandLines::whole)),
                             new Subcommand("version", VersionCommand::new))));
 

@@ -1,5 +1,7 @@
 package io.skep.cli;
 
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +20,7 @@ final class VersionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        spec.commandLine().getOut().println(json ? Version.json() : Version.text());
+        spec.commandLine().getOut().println(json ? SkepVersion.json() : SkepVersion.text());
         return ExitCode.SUCCESS.number();
     }
 }

@@ -3,6 +3,9 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
+import io.skep.plans.apply.Pace;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -214,10 +217,10 @@ class CommandsTest {
     @Test
     void the_lock_of_another_run_is_respected_unless_renounced() throws InterruptedException {
         here.type("plan");
-        var store = new io.skep.plans.state.store.local.LocalStore(
+        var store = new LocalStateStore(
                 here.file(".skep"),
-                new io.skep.plans.resource.Types(java.util.List.of()),
-                io.skep.plans.apply.Pace.real());
+                new ResourceTypes(java.util.List.of()),
+                Pace.real());
         try (var _ = store.lock("a test", Duration.ZERO)) {
             Left left = here.type("plan");
             assertThat(left.exit()).isEqualTo(4);

@@ -3,8 +3,8 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
-import io.skep.cli.show.EscapingWriter;
-import io.skep.cli.show.Paint;
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.EscapingWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -68,8 +68,8 @@ class ControlCharactersTest {
         StringWriter text = new StringWriter();
 
         new EscapingWriter(new PrintWriter(text), () -> true)
-                .print(Paint.COLOURED.red("a") + "\u001b[8m\u001b[2J\u001b]0;b\u0007");
+                .print(AnsiStyle.COLOURED.red("a") + "\u001b[8m\u001b[2J\u001b]0;b\u0007");
 
-        assertThat(text).hasToString(Paint.COLOURED.red("a") + "\\u001b[8m\\u001b[2J\\u001b]0;b\\u0007");
+        assertThat(text).hasToString(AnsiStyle.COLOURED.red("a") + "\\u001b[8m\\u001b[2J\\u001b]0;b\\u0007");
     }
 }

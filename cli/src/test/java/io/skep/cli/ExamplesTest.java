@@ -2,18 +2,19 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.show.Paint;
-import io.skep.cli.show.PlanText;
+import io.skep.cli.components.Components;
 import io.skep.cli.simulated.SimulatedSkep;
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.view.plan.PlanView;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.plan.Planner;
+import io.skep.plans.core.state.State;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.plan.Plan;
-import io.skep.plans.plan.PlanOptions;
-import io.skep.plans.plan.Planner;
-import io.skep.plans.state.State;
-import io.skep.plans.state.form.SecretDigest;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.topology.Topology;
-import io.skep.plans.topology.TopologyReader;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void an_example_plans_what_it_says(Path example) throws IOException {
-        String text = PlanText.of(planOfNothingYet(example), new TreeMap<>(), Paint.PLAIN);
+        String text = PlanView.of(planOfNothingYet(example), new TreeMap<>(), AnsiStyle.PLAIN);
         Path expected = example.resolve("expected.plan");
         if (System.getProperty("skep.examples", "").equals("write")) {
             Files.writeString(expected, text);
@@ -103,7 +104,7 @@ class ExamplesTest {
     }
 
     private static Plan planOfNothingYet(Path example) {
-        Rooms rooms = Rooms.real();
+        Components rooms = Components.real();
         Diagnostics problems = new Diagnostics();
         Optional<Topology> topology = new TopologyReader(rooms.blocks(), ENVIRONMENT, problems)
                 .read(example, List.of())

@@ -3,7 +3,8 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
-import io.skep.plans.state.Lock;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.state.StateLock;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -49,7 +50,7 @@ class ExitCodesTest {
     @Test
     void four_is_a_state_locked_by_another() throws InterruptedException {
         here.type("apply", "-auto-approve");
-        try (Lock _ = here.lock()) {
+        try (StateLock _ = here.lock()) {
             Left left = here.type("apply", "-auto-approve");
 
             assertThat(left.exit()).isEqualTo(4);
@@ -83,7 +84,7 @@ class ExitCodesTest {
     void seventy_is_a_fault_even_where_it_is_an_error_of_the_machine() {
         StringWriter err = new StringWriter();
 
-        int exit = Failures.fault(new StackOverflowError("deep"), new PrintWriter(err));
+        int exit = ExceptionHandler.fault(new StackOverflowError("deep"), new PrintWriter(err));
 
         assertThat(exit).isEqualTo(70);
         assertThat(err.toString()).contains("fault in skep", "StackOverflowError: deep");

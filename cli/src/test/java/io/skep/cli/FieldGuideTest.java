@@ -2,10 +2,11 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.schema.Field;
+import io.skep.cli.components.Components;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.schema.FieldDescription;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.topology.BlockType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class FieldGuideTest {
     @Test
     void the_guide_says_what_the_code_says() throws IOException {
         Path guide = Path.of("..", "docs", "fields.md");
-        String told = told(Rooms.real().blocks());
+        String told = told(Components.real().blocks());
         if ("write".equals(System.getProperty("skep.docs"))) {
             Files.writeString(guide, told);
         }
@@ -47,7 +48,7 @@ class FieldGuideTest {
                 case "engine" ->
                     text.append(
                             "\n## engine\n\nA profile that hosts can refer to. It takes the fields of a host's `engine` block, except `profile`.\n");
-                default -> table(text, block.name(), Field.of(block.schema()));
+                default -> table(text, block.name(), FieldDescription.of(block.schema()));
             }
         }
         return text.toString();
@@ -55,18 +56,18 @@ class FieldGuideTest {
 
     /** What is in a host's block is long enough for tables of its own. */
     private static void host(StringBuilder text, Schema schema) {
-        table(text, "host", Field.of(new Schema(schema.attributes(), List.of())));
+        table(text, "host", FieldDescription.of(new Schema(schema.attributes(), List.of())));
         for (Nested inner : schema.blocks()) {
             if (inner.labelled().isEmpty()) {
-                table(text, inner.name() + " of a host", Field.of(inner.schema()));
+                table(text, inner.name() + " of a host", FieldDescription.of(inner.schema()));
             }
         }
     }
 
-    private static void table(StringBuilder text, String heading, List<Field> fields) {
+    private static void table(StringBuilder text, String heading, List<FieldDescription> fields) {
         text.append("\n## ").append(heading);
         text.append("\n\n| field | type | default | API | change | description |\n|---|---|---|---|---|---|\n");
-        for (Field field : fields) {
+        for (FieldDescription field : fields) {
             String otherwise = field.otherwise().isEmpty() || field.otherwise().equals("required")
                     ? field.otherwise()
                     : "`" + field.otherwise() + "`";

@@ -2,7 +2,7 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.command.Surroundings;
+import io.skep.cli.context.CommandContext;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -45,7 +45,7 @@ class HelpTest {
                                 .replace("'", "")
                                 .split(" ", -1));
                         assertThat(skep().parseArgs(
-                                                Arguments.normalise(arguments).toArray(String[]::new))
+                                                ArgumentNormalizer.normalise(arguments).toArray(String[]::new))
                                         .hasSubcommand())
                                 .isTrue();
                     }
@@ -88,6 +88,6 @@ class HelpTest {
 
     private static CommandLine skep() {
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        return CommandLines.whole(Surroundings.ours(discarded, discarded));
+        return CommandLines.whole(CommandContext.ours(discarded, discarded));
     }
 }

@@ -2,12 +2,13 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.components.Components;
+import io.skep.plans.core.config.Directives;
+import io.skep.plans.core.config.Directives.Move;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.model.Lifecycle;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Lifecycle;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.topology.Directions;
-import io.skep.plans.topology.Directions.Move;
-import io.skep.plans.topology.TopologyReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,9 @@ import org.junit.jupiter.api.Test;
 /** A host block is several resources: what its lifecycle says finds the one that it is about, and they move together. */
 class HostLifecycleTest {
 
-    private static Directions directions(String hcl) {
+    private static Directives directions(String hcl) {
         Diagnostics problems = new Diagnostics();
-        return new TopologyReader(Rooms.real().blocks(), Map.of(), problems)
+        return new TopologyReader(Components.real().blocks(), Map.of(), problems)
                 .read(Path.of("demo"), Map.of("main.hcl", hcl), Map.of(), List.of())
                 .orElseThrow(() -> new AssertionError(problems.list()))
                 .directions();
@@ -26,7 +27,7 @@ class HostLifecycleTest {
 
     @Test
     void what_is_ignored_is_ignored_where_it_is_written() {
-        Directions directions = directions("""
+        Directives directions = directions("""
                 host "h" {
                   driver "generic" { address = "10.0.0.1" }
                   engine { version = "28.5" }
@@ -50,7 +51,7 @@ class HostLifecycleTest {
 
     @Test
     void a_host_moves_with_its_engine_and_its_node() {
-        Directions directions = directions("""
+        Directives directions = directions("""
                 host "new" { driver "generic" { address = "10.0.0.1" } }
                 moved {
                   from = host.old

@@ -2,6 +2,8 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.terminal.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -24,7 +26,7 @@ class MainTest {
     @Test
     void the_version_command_says_the_same_after_a_global_option() {
         assertThat(run("-chdir=/tmp", "version")).isEqualTo(ExitCode.SUCCESS);
-        assertThat(out.toString().strip()).isEqualTo(Version.text());
+        assertThat(out.toString().strip()).isEqualTo(SkepVersion.text());
     }
 
     @ParameterizedTest

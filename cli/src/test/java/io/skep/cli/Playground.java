@@ -1,26 +1,27 @@
 package io.skep.cli;
 
-import io.skep.cli.command.Connections;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.connection.HostConnections;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.state.StateLock;
 import io.skep.plans.fake.FakeFleet;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.fake.FakeType;
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.state.Lock;
-import io.skep.plans.state.store.local.LocalStore;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -77,7 +78,7 @@ final class Playground {
     Left answering(String input, String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        Surroundings around = new Surroundings(
+        CommandContext around = new CommandContext(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new PrintWriter(out),
                 new PrintWriter(err),
@@ -96,8 +97,8 @@ final class Playground {
     }
 
     /** Another run's lock on the state. */
-    Lock lock() throws InterruptedException {
-        return new LocalStore(folder.resolve(".skep"), rooms().types(), pace).lock("apply", Duration.ZERO);
+    StateLock lock() throws InterruptedException {
+        return new LocalStateStore(folder.resolve(".skep"), rooms().types(), pace).lock("apply", Duration.ZERO);
     }
 
     /** From now on every command dies of this. */
@@ -105,20 +106,20 @@ final class Playground {
         death = Optional.of(error);
     }
 
-    private Rooms rooms() {
+    private Components rooms() {
         death.ifPresent(error -> {
             throw error;
         });
-        return new Rooms(
+        return new Components(
                 List.of(new FakeType("thing")),
                 List.of(new ThingBlock()),
                 List.of(new NoSquares()),
                 (_, _) -> new FleetConnections());
     }
 
-    private final class FleetConnections implements Connections {
+    private final class FleetConnections implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) {
+        public ReadOnlyConnection look(Address host, Entries outputs) {
             return fleet.look(host, outputs);
         }
 
@@ -153,7 +154,7 @@ final class Playground {
         }
 
         @Override
-        public List<Resource> resources(Item item) {
+        public List<Resource> resources(EvaluatedBlock item) {
             return List.of(new Resource(
                     item.address(), item.body(), item.needs(), item.place().toString()));
         }
@@ -167,7 +168,7 @@ final class Playground {
         }
 
         @Override
-        public List<Diagnostic> order(StepGraph graph, Planned planned) {
+        public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
             return planned.wanted("thing").stream()
                     .filter(address -> address.name().equals("square"))
                     .map(address -> Diagnostic.error("A promise would be broken", address + " is a square."))

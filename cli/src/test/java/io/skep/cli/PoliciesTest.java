@@ -3,6 +3,7 @@ package io.skep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
+import io.skep.cli.terminal.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,9 @@ package io.skep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -199,14 +200,14 @@ class ReachedHostsTest {
     }
 
     private int type(String... words) {
-        Surroundings around = new Surroundings(
+        CommandContext around = new CommandContext(
                 new ByteArrayInputStream(new byte[0]),
                 new PrintWriter(out),
                 new PrintWriter(err),
                 Map.of("PATH", folder.resolve("bin").toString(), "SKEP_VAR_gate_password", "correct horse"),
                 _ -> Terminal.NONE,
                 new FakePace(),
-                Rooms::real);
+                Components::real);
         List<String> all = new ArrayList<>(List.of("-chdir=" + folder));
         all.addAll(List.of(words));
         return Main.run(all, around);

@@ -1,28 +1,29 @@
 package io.skep.cli;
 
-import io.skep.cli.command.Connections;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.connection.HostConnections;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Pace;
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,10 +36,10 @@ final class SlowApply {
 
     public static void main(String[] words) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        Rooms rooms = new Rooms(List.of(new Nap()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHosts());
+        Components rooms = new Components(List.of(new Nap()), List.of(new NapBlock()), List.of(), (_, _) -> new NoHosts());
         System.exit(Main.run(
                 List.of(words),
-                new Surroundings(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms)));
+                new CommandContext(System.in, out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms)));
     }
 
     /** Sleeps so many milliseconds. */
@@ -54,7 +55,7 @@ final class SlowApply {
         }
 
         @Override
-        public Entries run(World world) throws InterruptedException {
+        public Entries run(ApplyContext world) throws InterruptedException {
             world.pause(Duration.ofMillis(millis));
             return Entries.NONE;
         }
@@ -77,14 +78,14 @@ final class SlowApply {
         }
 
         @Override
-        public Seen look(Window window, Target target) {
+        public Observed look(ReadContext window, RefreshTarget target) {
             return target.recorded().isPresent()
-                    ? new Seen.Present(target.recorded().get(), Entries.NONE)
-                    : new Seen.Absent();
+                    ? new Observed.Present(target.recorded().get(), Entries.NONE)
+                    : new Observed.Absent();
         }
 
         @Override
-        public List<Step> steps(Change change, Planned planned) {
+        public List<Step> steps(Change change, PlanContext planned) {
             return change instanceof Change.Create create
                     ? List.of(new TakeNap(
                             create.address(),
@@ -120,15 +121,15 @@ final class SlowApply {
         }
 
         @Override
-        public List<Resource> resources(Item item) {
+        public List<Resource> resources(EvaluatedBlock item) {
             return List.of(new Resource(
                     item.address(), item.body(), item.needs(), item.place().toString()));
         }
     }
 
-    private static final class NoHosts implements Connections {
+    private static final class NoHosts implements HostConnections {
         @Override
-        public Looking look(Address host, Entries outputs) {
+        public ReadOnlyConnection look(Address host, Entries outputs) {
             throw new IllegalStateException("there is no host");
         }
 

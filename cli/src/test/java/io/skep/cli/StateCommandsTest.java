@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
 import io.skep.plans.apply.Pace;
-import io.skep.plans.resource.Types;
-import io.skep.plans.state.store.local.LocalStore;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.fake.FakeFleet;
+import io.skep.plans.text.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +162,7 @@ class StateCommandsTest {
     void the_lock_is_shown_and_broken_by_its_id_only() throws Exception {
         assertThat(here.type("lock", "show").out()).isEqualTo("Nobody holds the lock.\n");
         assertThat(here.type("force-unlock", "-force", "x").err()).contains("Nobody holds the lock");
-        LocalStore store = new LocalStore(here.file(".skep"), new Types(List.of()), Pace.real());
+        LocalStateStore store = new LocalStateStore(here.file(".skep"), new ResourceTypes(List.of()), Pace.real());
         try (var _ = store.lock("a test", Duration.ZERO)) {
             String id = store.leases().holder().orElseThrow().record().id();
             assertThat(here.type("lock", "show").out()).contains("a test", "at work", id);
@@ -199,7 +201,7 @@ class StateCommandsTest {
     @Test
     void a_lost_state_is_found_again_by_the_marks_in_the_world() throws Exception {
         here.write("main.hcl", "thing \"a\" { color = \"red\" }\nthing \"c\" {}\n");
-        here.fleet.intrude("thing.c", io.skep.plans.text.value.Value.Entries.NONE);
+        here.fleet.intrude("thing.c", Value.Entries.NONE);
         try (var files = Files.walk(here.file(".skep"))) {
             files.sorted(java.util.Comparator.reverseOrder()).forEach(StateCommandsTest::delete);
         }
@@ -216,7 +218,7 @@ class StateCommandsTest {
         assertThat(here.type("plan").out()).contains("- thing \"b\"").contains("1 to destroy");
         assertThat(here.type("apply", "-auto-approve").exit()).isZero();
         assertThat(here.fleet.things())
-                .extracting(io.skep.plans.fake.FakeFleet.Thing::address)
+                .extracting(FakeFleet.Thing::address)
                 .containsExactly("thing.a", "thing.c");
         assertThat(here.type("plan", "-detailed-exitcode").exit()).isZero();
     }

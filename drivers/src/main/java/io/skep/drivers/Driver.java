@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes, finds and destroys hosts of one kind. One folder under this package and one line in {@link Drivers}.
+ * Makes, finds and destroys hosts of one kind. One folder under this package and one line in {@link io.skep.drivers.registry.Drivers}.
  * Implementations are used by several threads at once and hold nothing that a later run would need: what a driver must
  * know again, it marks on what it makes.
  *

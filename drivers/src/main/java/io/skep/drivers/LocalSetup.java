@@ -1,7 +1,5 @@
 package io.skep.drivers;
 
-import io.skep.plans.plan.Plan;
-import io.skep.plans.plan.PlannedStep;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

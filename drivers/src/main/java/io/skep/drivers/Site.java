@@ -1,8 +1,8 @@
 package io.skep.drivers;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Window;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -20,17 +20,17 @@ import java.util.function.Consumer;
 public record Site(Ownership owner, Path folder, Path ownFolder, Entries settings, Consumer<String> lines) {
 
     /** A site for looking: nothing is told. */
-    public static Site of(Window window, Entries settings) {
+    public static Site of(ReadContext window, Entries settings) {
         return new Site(window.ownership(), window.folder(), window.ownFolder(), settings, line -> {});
     }
 
     /** A site for acting. */
-    public static Site of(World world, Entries settings) {
+    public static Site of(ApplyContext world, Entries settings) {
         return new Site(world.ownership(), world.folder(), world.ownFolder(), world.resolve(settings), world::say);
     }
 
     /** A site for adopting what is there: secrets are of no use for that and stay secrets. */
-    static Site adopting(World world, Entries settings) {
+    public static Site adopting(ApplyContext world, Entries settings) {
         return new Site(world.ownership(), world.folder(), world.ownFolder(), world.known(settings), world::say);
     }
 

@@ -1,9 +1,9 @@
 package io.skep.drivers;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A plan that knows only what is wanted. */
-public record FakePlanned(SortedMap<Address, Entries> specs) implements Planned {
+public record FakePlanned(SortedMap<Address, Entries> specs) implements PlanContext {
 
     public static FakePlanned nothing() {
         return new FakePlanned(new TreeMap<>());
@@ -37,8 +37,8 @@ public record FakePlanned(SortedMap<Address, Entries> specs) implements Planned 
     }
 
     @Override
-    public Seen seen(Address address) {
-        return new Seen.Absent();
+    public Observed seen(Address address) {
+        return new Observed.Absent();
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.skep.drivers;
 
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.World;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A world without hosts to connect to, in which secrets resolve to their content. */
-public final class FakeWorld implements World {
+public final class FakeWorld implements ApplyContext {
 
     @Override
     public Ownership ownership() {
@@ -34,8 +34,8 @@ public final class FakeWorld implements World {
     }
 
     @Override
-    public Seen seen(Address address) {
-        return new Seen.Absent();
+    public Observed seen(Address address) {
+        return new Observed.Absent();
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class FakeWorld implements World {
     }
 
     @Override
-    public Looking look(Address host) {
+    public ReadOnlyConnection look(Address host) {
         throw new AssertionError("no driver connects to a host");
     }
 

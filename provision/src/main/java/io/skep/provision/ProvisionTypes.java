@@ -1,24 +1,24 @@
 package io.skep.provision;
 
-import io.skep.plans.plan.OrderRule;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.topology.BlockType;
 import io.skep.provision.archive.ArchiveBlock;
 import io.skep.provision.archive.ArchiveType;
-import io.skep.provision.bundle.ImagesAreBundled;
+import io.skep.provision.bundle.BundledImagesRule;
 import io.skep.provision.engine.EngineBlock;
-import io.skep.provision.engine.EngineRestartWarnings;
 import io.skep.provision.engine.EngineType;
-import io.skep.provision.engine.ManagersPastTheProxy;
-import io.skep.provision.tls.Authority;
+import io.skep.provision.engine.rules.EngineRestartWarnings;
+import io.skep.provision.engine.rules.ManagerProxyWarning;
 import io.skep.provision.tls.AuthorityType;
+import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ClientType;
 import io.skep.provision.tls.EnginesBeforeClients;
-import io.skep.provision.tls.KeysAreHere;
-import io.skep.provision.tls.RestartsAreTold;
+import io.skep.provision.tls.SigningKeyRule;
 import io.skep.provision.tls.TlsBlock;
+import io.skep.provision.tls.TlsRestartWarning;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,11 +43,11 @@ public final class ProvisionTypes {
     public static List<OrderRule> rules() {
         return List.of(
                 new EnginesBeforeClients(),
-                new KeysAreHere(),
-                new RestartsAreTold(),
+                new SigningKeyRule(),
+                new TlsRestartWarning(),
                 new EngineRestartWarnings(),
-                new ImagesAreBundled(),
-                new ManagersPastTheProxy());
+                new BundledImagesRule(),
+                new ManagerProxyWarning());
     }
 
     /**
@@ -60,8 +60,8 @@ public final class ProvisionTypes {
         completed.replaceAll((address, resource) ->
                 address.kind().equals(EngineType.KIND) ? EngineType.signed(resource, rotation) : resource);
         boolean asked = completed.values().stream()
-                .anyMatch(resource -> resource.needs().contains(Authority.ADDRESS));
-        if (asked && !completed.containsKey(Authority.ADDRESS)) {
+                .anyMatch(resource -> resource.needs().contains(CertificateAuthority.ADDRESS));
+        if (asked && !completed.containsKey(CertificateAuthority.ADDRESS)) {
             TlsBlock.implied().forEach(resource -> completed.put(resource.address(), resource));
         }
         return completed;

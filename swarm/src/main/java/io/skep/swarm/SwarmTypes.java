@@ -1,46 +1,46 @@
 package io.skep.swarm;
 
-import io.skep.plans.plan.OrderRule;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.swarm.cluster.Autolock;
-import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.cluster.DefaultLogging;
 import io.skep.swarm.cluster.SwarmBlock;
 import io.skep.swarm.cluster.SwarmType;
-import io.skep.swarm.cluster.UsualLog;
-import io.skep.swarm.content.ContentKind;
-import io.skep.swarm.content.ContentType;
-import io.skep.swarm.disaster.Disasters;
 import io.skep.swarm.legacy.LegacyType;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.ConfigNetworkType;
 import io.skep.swarm.network.ConfigNetworks;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.recovery.RecoveryOperations;
 import io.skep.swarm.rules.DisruptionBatches;
-import io.skep.swarm.rules.DrainsAreTold;
-import io.skep.swarm.rules.EncryptedOverlaysCarry;
+import io.skep.swarm.rules.DistinctPorts;
+import io.skep.swarm.rules.DistinctSubnets;
+import io.skep.swarm.rules.EncryptedOverlayCompatibility;
 import io.skep.swarm.rules.EngineBeforeSwarm;
+import io.skep.swarm.rules.ForbidSwarmReplacement;
 import io.skep.swarm.rules.KeepQuorum;
 import io.skep.swarm.rules.LegacyBeforeSwarmMode;
-import io.skep.swarm.rules.MajorityRemains;
-import io.skep.swarm.rules.ManagersAreUnlocked;
-import io.skep.swarm.rules.MeshStays;
-import io.skep.swarm.rules.NetworksAreSpelled;
+import io.skep.swarm.rules.ManualDrainWarning;
+import io.skep.swarm.rules.NetworkNameWarning;
+import io.skep.swarm.rules.NetworkReplacementWarning;
 import io.skep.swarm.rules.OneManagerEngineAtATime;
-import io.skep.swarm.rules.PortsApart;
+import io.skep.swarm.rules.ProtectIngress;
 import io.skep.swarm.rules.RemoveServicesBeforeNodes;
-import io.skep.swarm.rules.ServicesKeepTheirNetworks;
-import io.skep.swarm.rules.SettingsBetweenNodes;
+import io.skep.swarm.rules.RequireManagerUnlock;
+import io.skep.swarm.rules.RequireQuorum;
+import io.skep.swarm.rules.SettingsAfterNodes;
 import io.skep.swarm.rules.StartFirstNeedsCapacity;
-import io.skep.swarm.rules.SubnetsApart;
-import io.skep.swarm.rules.SubnetsHold;
-import io.skep.swarm.rules.SwarmStays;
+import io.skep.swarm.rules.StrandedVolumeWarning;
+import io.skep.swarm.rules.SubnetCapacity;
 import io.skep.swarm.rules.TokensAfterJoins;
-import io.skep.swarm.rules.VolumesStayBehind;
 import io.skep.swarm.rules.WorkersBeforeServices;
+import io.skep.swarm.secret.ContentKind;
+import io.skep.swarm.secret.ContentType;
 import io.skep.swarm.service.ServiceType;
 import io.skep.swarm.stack.StackBlock;
 import io.skep.swarm.volume.VolumeType;
@@ -58,7 +58,7 @@ public final class SwarmTypes {
     /** The kinds {@code swarm node legacy_swarm config_network network secret config volume service}. */
     public static List<ResourceType> resources() {
         return List.of(
-                new SwarmType(Disasters.acts()),
+                new SwarmType(RecoveryOperations.acts()),
                 new NodeType(),
                 new LegacyType(),
                 new ConfigNetworkType(),
@@ -88,28 +88,28 @@ public final class SwarmTypes {
     /** The rules, in the order in which the planner runs them. */
     public static List<OrderRule> rules() {
         return List.of(
-                new SwarmStays(),
-                new MajorityRemains(),
-                new DrainsAreTold(),
-                new VolumesStayBehind(),
+                new ForbidSwarmReplacement(),
+                new RequireQuorum(),
+                new ManualDrainWarning(),
+                new StrandedVolumeWarning(),
                 new StartFirstNeedsCapacity(),
                 new EngineBeforeSwarm(),
                 new LegacyBeforeSwarmMode(),
                 new KeepQuorum(),
-                new EncryptedOverlaysCarry(),
+                new EncryptedOverlayCompatibility(),
                 new DisruptionBatches(),
                 new OneManagerEngineAtATime(),
-                new ManagersAreUnlocked(),
+                new RequireManagerUnlock(),
                 new TokensAfterJoins(),
-                new SettingsBetweenNodes(),
+                new SettingsAfterNodes(),
                 new RemoveServicesBeforeNodes(),
                 new WorkersBeforeServices(),
-                new MeshStays(),
-                new ServicesKeepTheirNetworks(),
-                new PortsApart(),
-                new NetworksAreSpelled(),
-                new SubnetsApart(),
-                new SubnetsHold());
+                new ProtectIngress(),
+                new NetworkReplacementWarning(),
+                new DistinctPorts(),
+                new NetworkNameWarning(),
+                new DistinctSubnets(),
+                new SubnetCapacity());
     }
 
     /**
@@ -142,7 +142,7 @@ public final class SwarmTypes {
             nodes.forEach(node -> completed.put(node.address(), NodeType.unlocked(node)));
         }
         ConfigNetworks.complete(completed);
-        UsualLog.complete(completed);
+        DefaultLogging.complete(completed);
         return completed;
     }
 }

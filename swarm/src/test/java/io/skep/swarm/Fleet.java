@@ -1,20 +1,20 @@
 package io.skep.swarm;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.SwarmType;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.fake.FakeSwarm;
-import io.skep.swarm.fake.FakeWorld;
+import io.skep.swarm.fake.FakeSwarmContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class Fleet {
 
     public static final Ownership OURS = new Ownership("shop", "3f0c6f3e-0000-4000-8000-000000000001");
 
-    public final FakeWorld world = new FakeWorld(OURS);
+    public final FakeSwarmContext world = new FakeSwarmContext(OURS);
     public final SortedMap<String, FakeEngine> engines = new TreeMap<>();
     public final ResourceType swarm = new SwarmType();
     public final ResourceType node = new NodeType();
@@ -49,7 +49,7 @@ public final class Fleet {
 
     /** Begins a swarm and joins hosts, managers first, each written {@code a=manager}. */
     public Fleet formed(String... members) throws RemoteException, InterruptedException {
-        FakePlanned planned = new FakePlanned();
+        FakePlanContext planned = new FakePlanContext();
         for (String member : members) {
             planned.wants(node(member), spec(role(member)));
         }
@@ -61,7 +61,7 @@ public final class Fleet {
     }
 
     public List<Step> join(Address address, String role) {
-        return node.steps(new Change.Create(address, spec(role), false), new FakePlanned());
+        return node.steps(new Change.Create(address, spec(role), false), new FakePlanContext());
     }
 
     /** The steps of a change of role in a swarm that stays. */
@@ -75,11 +75,11 @@ public final class Fleet {
     }
 
     /** A plan that still wants a manager. */
-    public static FakePlanned staying() {
-        return new FakePlanned().wants(Address.of("node", "stays"), spec("manager"));
+    public static FakePlanContext staying() {
+        return new FakePlanContext().wants(Address.of("node", "stays"), spec("manager"));
     }
 
-    public Seen look(Address address, String role) throws InterruptedException {
+    public Observed look(Address address, String role) throws InterruptedException {
         return world.look(node, address, Optional.of(spec(role)));
     }
 

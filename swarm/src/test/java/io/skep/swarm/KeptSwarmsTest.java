@@ -3,10 +3,10 @@ package io.skep.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.skep.plans.simulated.Keeper;
+import io.skep.plans.simulated.SimulationStore;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarms;
 import java.util.List;
@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 class KeptSwarmsTest {
 
     private final TreeMap<String, String> pieces = new TreeMap<>();
-    private final Keeper keeper = new Keeper() {
+    private final SimulationStore keeper = new SimulationStore() {
         @Override
         public void keep(String key, Supplier<String> text) {
             pieces.put(key, text.get());
@@ -36,26 +36,26 @@ class KeptSwarmsTest {
         FakeSwarms swarms = new FakeSwarms(new TreeMap<>(), keeper);
         EngineApi first = new EngineApi("a", new FakeEngine("a", "10.0.0.1", swarms));
         EngineApi second = new EngineApi("b", new FakeEngine("b", "10.0.0.2", swarms));
-        first.post(Route.to("/swarm/init"), Json.parse("{\"Spec\":{}}"));
-        String token = first.object(Route.to("/swarm"))
+        first.post(ApiPath.to("/swarm/init"), EngineJson.parse("{\"Spec\":{}}"));
+        String token = first.object(ApiPath.to("/swarm"))
                 .path("JoinTokens")
                 .path("Worker")
                 .asString("");
-        second.post(Route.to("/swarm/join"), Json.object().put("JoinToken", token));
-        first.post(Route.to("/services/create"), (ObjectNode) Json.parse("{\"Name\":\"web\"}"));
-        List<ObjectNode> nodes = first.list(Route.to("/nodes"));
+        second.post(ApiPath.to("/swarm/join"), EngineJson.object().put("JoinToken", token));
+        first.post(ApiPath.to("/services/create"), (ObjectNode) EngineJson.parse("{\"Name\":\"web\"}"));
+        List<ObjectNode> nodes = first.list(ApiPath.to("/nodes"));
 
-        FakeSwarms read = new FakeSwarms(pieces, Keeper.NONE);
+        FakeSwarms read = new FakeSwarms(pieces, SimulationStore.NONE);
         EngineApi again = new EngineApi("a", new FakeEngine("a", "10.0.0.1", read));
         new FakeEngine("b", "10.0.0.2", read);
 
-        assertThat(again.list(Route.to("/nodes"))).isEqualTo(nodes);
-        assertThat(again.object(Route.to("/services/web"))
+        assertThat(again.list(ApiPath.to("/nodes"))).isEqualTo(nodes);
+        assertThat(again.object(ApiPath.to("/services/web"))
                         .path("Spec")
                         .path("Name")
                         .asString(""))
                 .isEqualTo("web");
-        assertThat(again.object(Route.to("/swarm"))
+        assertThat(again.object(ApiPath.to("/swarm"))
                         .path("JoinTokens")
                         .path("Worker")
                         .asString(""))
@@ -65,13 +65,13 @@ class KeptSwarmsTest {
     @Test
     void engines_of_two_worlds_never_meet() throws Exception {
         EngineApi one = new EngineApi("a", new FakeEngine("a", "10.0.0.1", new FakeSwarms()));
-        one.post(Route.to("/swarm/init"), Json.parse("{\"Spec\":{}}"));
+        one.post(ApiPath.to("/swarm/init"), EngineJson.parse("{\"Spec\":{}}"));
         String token =
-                one.object(Route.to("/swarm")).path("JoinTokens").path("Worker").asString("");
+                one.object(ApiPath.to("/swarm")).path("JoinTokens").path("Worker").asString("");
         FakeEngine other = new FakeEngine("b", "10.0.0.2", new FakeSwarms());
 
         assertThat(catchThrowable(() -> new EngineApi("b", other)
-                        .post(Route.to("/swarm/join"), Json.object().put("JoinToken", token))))
+                        .post(ApiPath.to("/swarm/join"), EngineJson.object().put("JoinToken", token))))
                 .hasMessageContaining("invalid join token");
     }
 }

@@ -1,31 +1,31 @@
 package io.skep.swarm;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Differ;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
-import io.skep.plans.state.form.SecretDigest;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.fake.FakePlanned;
-import io.skep.swarm.fake.FakeWorld;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.FakeSwarmContext;
 import java.util.List;
 import java.util.Optional;
 
 /** One resource as a topology that changes has it: looked at, compared, and changed in place, as a planner would. */
 public final class Replan {
 
-    private final FakeWorld world;
+    private final FakeSwarmContext world;
     private final ResourceType type;
     private final Address address;
     private Entries recorded;
 
     /** A resource that was made as asked for. */
-    public Replan(FakeWorld world, ResourceType type, Address address, Entries recorded) {
+    public Replan(FakeSwarmContext world, ResourceType type, Address address, Entries recorded) {
         this.world = world;
         this.type = type;
         this.address = address;
@@ -34,8 +34,8 @@ public final class Replan {
 
     /** What a plan would change. */
     public List<Difference> differences(Entries wanted) throws InterruptedException {
-        Target target = new Target(address, Optional.of(wanted), Optional.of(recorded), world.outputs(address));
-        if (!(type.look(world, target) instanceof Seen.Present seen)) {
+        RefreshTarget target = new RefreshTarget(address, Optional.of(wanted), Optional.of(recorded), world.outputs(address));
+        if (!(type.look(world, target) instanceof Observed.Present seen)) {
             throw new AssertionError(address + " is not there");
         }
         world.learned(address, seen.outputs());
@@ -45,7 +45,7 @@ public final class Replan {
 
     /** The steps of a plan. */
     public List<Step> steps(Entries wanted) throws InterruptedException {
-        return type.steps(new Change.Update(address, recorded, wanted, differences(wanted)), new FakePlanned());
+        return type.steps(new Change.Update(address, recorded, wanted, differences(wanted)), new FakePlanContext());
     }
 
     /** Plans and applies. */

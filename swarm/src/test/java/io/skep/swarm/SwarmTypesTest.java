@@ -2,20 +2,20 @@ package io.skep.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Position;
-import io.skep.plans.text.Range;
+import io.skep.plans.text.SourcePosition;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Beside;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
-import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
 import java.util.List;
 import java.util.Map;
@@ -175,14 +175,14 @@ class SwarmTypesTest {
                 .orElseThrow();
     }
 
-    private static Item item(String address, Entries body) {
-        Position start = Position.START;
-        return new Item(
+    private static EvaluatedBlock item(String address, Entries body) {
+        SourcePosition start = SourcePosition.START;
+        return new EvaluatedBlock(
                 Address.parse(address),
                 body,
                 new TreeMap<>(),
                 new TreeSet<>(),
-                new Range("main.hcl", start, start),
+                new SourceRange("main.hcl", start, start),
                 new Diagnostics(),
                 Beside.NOTHING);
     }

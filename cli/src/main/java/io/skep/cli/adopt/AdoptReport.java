@@ -4,7 +4,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.swarm.adopt.LiveSwarm;
-import io.skep.swarm.document.Adopted;
+import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public record AdoptReport(LiveSwarm live) {
 
     private SortedMap<String, Told> attributes() {
         TreeMap<String, Told> told = new TreeMap<>();
-        for (Adopted each : all()) {
+        for (AdoptedResource each : all()) {
             SortedSet<String> paths = new TreeSet<>();
             collect("", each.body(), each, paths);
             told.merge(each.address().kind(), new Told(1, paths), (one, other) -> {
@@ -62,15 +62,15 @@ public record AdoptReport(LiveSwarm live) {
         return told;
     }
 
-    private List<Adopted> all() {
-        List<Adopted> all = new ArrayList<>(live.nodes().values());
+    private List<AdoptedResource> all() {
+        List<AdoptedResource> all = new ArrayList<>(live.nodes().values());
         live.swarm().ifPresent(all::addFirst);
         all.addAll(live.legacy().values());
         all.addAll(live.objects());
         return all;
     }
 
-    private static void collect(String path, Entries body, Adopted of, SortedSet<String> paths) {
+    private static void collect(String path, Entries body, AdoptedResource of, SortedSet<String> paths) {
         for (Map.Entry<String, Value> each : body.entries().entrySet()) {
             String here = path + each.getKey();
             boolean block = !path.isEmpty() || of.schema().block(each.getKey()).isPresent();

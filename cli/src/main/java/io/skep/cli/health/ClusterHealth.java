@@ -1,18 +1,18 @@
 package io.skep.cli.health;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.state.Progress;
-import io.skep.plans.state.State;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.doctor.ContainerNetworking;
 import io.skep.provision.doctor.Finding;
-import io.skep.swarm.status.NodeSight;
-import io.skep.swarm.status.ServiceSight;
-import io.skep.swarm.status.SwarmSight;
-import io.skep.swarm.status.SwarmSurvey;
+import io.skep.swarm.status.NodeStatus;
+import io.skep.swarm.status.ServiceStatus;
+import io.skep.swarm.status.SwarmStatus;
+import io.skep.swarm.status.SwarmStatusReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
 /** Compares a refreshed cluster with its state: whatever skep has finished creating must be working (guarantee 15). */
-public record ClusterHealth(State state, Window window) {
+public record ClusterHealth(State state, ReadContext window) {
     private static final int PARALLEL = 16;
     private static final String APPLY = "Run skep plan to see how apply would repair it";
 
@@ -35,7 +35,7 @@ public record ClusterHealth(State state, Window window) {
         hosts().forEach(host -> ofHost(host).ifPresent(found::add));
         found.addAll(networking());
         try {
-            SwarmSurvey.of(window).ifPresent(swarm -> found.addAll(ofSwarm(swarm)));
+            SwarmStatusReader.of(window).ifPresent(swarm -> found.addAll(ofSwarm(swarm)));
         } catch (RemoteException silent) {
             found.add(new Finding(
                     true,
@@ -82,11 +82,11 @@ public record ClusterHealth(State state, Window window) {
         String name = host.label();
         Address engine = host.as("engine");
         Address node = host.as("node");
-        if (window.seen(host) instanceof Seen.Absent) {
+        if (window.seen(host) instanceof Observed.Absent) {
             return Optional.of(
                     new Finding(true, "reach", name, "the host is in the state, but no longer exists", APPLY));
         }
-        if (created(engine) && window.seen(engine) instanceof Seen.Unreachable(String why)) {
+        if (created(engine) && window.seen(engine) instanceof Observed.Unreachable(String why)) {
             return Optional.of(new Finding(
                     true,
                     "engine",
@@ -102,17 +102,17 @@ public record ClusterHealth(State state, Window window) {
                     "its engine is not running",
                     "See why with journalctl -u docker on the host; skep apply starts it"));
         }
-        boolean left = window.seen(node) instanceof Seen.Absent
-                || (window.seen(node) instanceof Seen.Present present
+        boolean left = window.seen(node) instanceof Observed.Absent
+                || (window.seen(node) instanceof Observed.Present present
                         && !Values.boolOf(present.values(), "joined").orElse(true));
         return created(node) && left
                 ? Optional.of(new Finding(true, "swarm", name, "it is no longer a node of the swarm", APPLY))
                 : Optional.empty();
     }
 
-    private static List<Finding> ofSwarm(SwarmSight swarm) {
+    private static List<Finding> ofSwarm(SwarmStatus swarm) {
         List<Finding> found = new ArrayList<>();
-        for (NodeSight node : swarm.nodes()) {
+        for (NodeStatus node : swarm.nodes()) {
             if (!node.state().equals("ready") || !node.reachable()) {
                 found.add(new Finding(
                         node.host().isPresent() || node.manager(),
@@ -128,7 +128,7 @@ public record ClusterHealth(State state, Window window) {
         swarm.nodes().stream()
                 .filter(node -> node.host().isPresent())
                 .collect(Collectors.groupingBy(
-                        NodeSight::hostname, TreeMap::new, Collectors.mapping(NodeSight::name, Collectors.toList())))
+                        NodeStatus::hostname, TreeMap::new, Collectors.mapping(NodeStatus::name, Collectors.toList())))
                 .forEach((hostname, names) -> {
                     if (names.size() > 1) {
                         found.add(
@@ -140,7 +140,7 @@ public record ClusterHealth(State state, Window window) {
                                         "Docker's output and node.hostname constraints cannot tell them apart: give each its own with hostnamectl set-hostname, then restart its engine"));
                     }
                 });
-        for (ServiceSight service : swarm.services()) {
+        for (ServiceStatus service : swarm.services()) {
             service.problems()
                     .forEach(problem -> found.add(new Finding(
                             false,
@@ -160,12 +160,12 @@ public record ClusterHealth(State state, Window window) {
 
     private boolean created(Address address) {
         return state.recorded(address)
-                .filter(recorded -> recorded.progress() != Progress.MAKING && recorded.progress() != Progress.REMOVING)
+                .filter(recorded -> recorded.progress() != ResourceStatus.MAKING && recorded.progress() != ResourceStatus.REMOVING)
                 .isPresent();
     }
 
     private boolean engineRuns(Address host) {
-        return window.seen(host.as("engine")) instanceof Seen.Present engine
+        return window.seen(host.as("engine")) instanceof Observed.Present engine
                 && Values.boolOf(engine.values(), "running").orElse(true);
     }
 }

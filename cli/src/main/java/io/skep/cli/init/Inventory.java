@@ -139,8 +139,8 @@ public final class Inventory {
     }
 
     /** The machines, in the order in which they are written. */
-    public List<Machine> machines() {
-        List<Machine> machines = new ArrayList<>();
+    public List<InventoryHost> machines() {
+        List<InventoryHost> machines = new ArrayList<>();
         hosts.forEach((name, host) -> machine(name, host).ifPresent(machines::add));
         return machines;
     }
@@ -156,7 +156,7 @@ public final class Inventory {
         return managers;
     }
 
-    private Optional<Machine> machine(String name, Member host) {
+    private Optional<InventoryHost> machine(String name, Member host) {
         InventoryVariables known = new InventoryVariables(merged(host));
         Optional<String> excluded = known.exclusion();
         if (excluded.isPresent()) {
@@ -164,7 +164,7 @@ public final class Inventory {
             return Optional.empty();
         }
         known.unused().forEach(this::remark);
-        return Optional.of(new Machine(
+        return Optional.of(new InventoryHost(
                 name,
                 known.address().orElse(name),
                 known.user(),

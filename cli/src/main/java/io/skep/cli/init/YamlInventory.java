@@ -1,6 +1,5 @@
 package io.skep.cli.init;
 
-import io.skep.plans.failure.UserError;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +18,7 @@ final class YamlInventory {
         this.inventory = inventory;
     }
 
-    /** Adds the file's groups. What is not understood is a {@link UserError} with its place. */
+    /** Adds the file's groups. What is not understood is a {@link io.skep.plans.failure.UserError} with its place. */
     void read(String name, String text) {
         YamlValue.parse(name, text).entries().forEach((group, definition) -> group(group, definition, 0));
     }

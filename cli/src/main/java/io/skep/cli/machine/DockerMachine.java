@@ -1,7 +1,14 @@
 package io.skep.cli.machine;
 
-import io.skep.cli.Version;
-import io.skep.cli.command.Surroundings;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.MachineUsageException;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.command.MachineCommand;
+import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -17,25 +24,25 @@ public final class DockerMachine {
     private static final int SUCCESS = 0;
     private static final List<String> HELP = List.of("-h", "--help", "-help");
 
-    static final List<Flag> GLOBALS = List.of(
-            Flag.truth("debug", "Accepted, and not used").orLetter("D").orVariable("MACHINE_DEBUG"),
-            Flag.text("storage-path", "", "Configures storage path")
+    public static final List<MachineFlag> GLOBALS = List.of(
+            MachineFlag.truth("debug", "Accepted, and not used").orLetter("D").orVariable("MACHINE_DEBUG"),
+            MachineFlag.text("storage-path", "", "Configures storage path")
                     .orLetter("s")
                     .orVariable("MACHINE_STORAGE_PATH"),
-            Flag.text("tls-ca-cert", "", "CA to verify remotes against").orVariable("MACHINE_TLS_CA_CERT"),
-            Flag.text("tls-ca-key", "", "Private key to generate certificates").orVariable("MACHINE_TLS_CA_KEY"),
-            Flag.text("tls-client-cert", "", "Client cert to use for TLS").orVariable("MACHINE_TLS_CLIENT_CERT"),
-            Flag.text("tls-client-key", "", "Private key used in client TLS auth")
+            MachineFlag.text("tls-ca-cert", "", "CA to verify remotes against").orVariable("MACHINE_TLS_CA_CERT"),
+            MachineFlag.text("tls-ca-key", "", "Private key to generate certificates").orVariable("MACHINE_TLS_CA_KEY"),
+            MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS").orVariable("MACHINE_TLS_CLIENT_CERT"),
+            MachineFlag.text("tls-client-key", "", "Private key used in client TLS auth")
                     .orVariable("MACHINE_TLS_CLIENT_KEY"),
-            Flag.text("github-api-token", "", "Accepted, and not used").orVariable("MACHINE_GITHUB_API_TOKEN"),
-            Flag.truth("native-ssh", "Accepted: connections are skep's own").orVariable("MACHINE_NATIVE_SSH"),
-            Flag.text("bugsnag-api-token", "", "Accepted, and not used: nothing is reported to anybody")
+            MachineFlag.text("github-api-token", "", "Accepted, and not used").orVariable("MACHINE_GITHUB_API_TOKEN"),
+            MachineFlag.truth("native-ssh", "Accepted: connections are skep's own").orVariable("MACHINE_NATIVE_SSH"),
+            MachineFlag.text("bugsnag-api-token", "", "Accepted, and not used: nothing is reported to anybody")
                     .orVariable("MACHINE_BUGSNAG_API_TOKEN"),
-            Flag.truth("help", "Show help").orLetter("h"),
-            Flag.truth("version", "Print the version").orLetter("v"));
+            MachineFlag.truth("help", "Show help").orLetter("h"),
+            MachineFlag.truth("version", "Print the version").orLetter("v"));
 
     private final String program;
-    private final Surroundings around;
+    private final CommandContext around;
     private final Optional<Path> topology;
 
     /**
@@ -43,7 +50,7 @@ public final class DockerMachine {
      *
      * @param program how it was typed
      */
-    public DockerMachine(String program, Surroundings around) {
+    public DockerMachine(String program, CommandContext around) {
         this(program, around, Optional.empty());
     }
 
@@ -52,7 +59,7 @@ public final class DockerMachine {
      *
      * @param topology its folder
      */
-    public DockerMachine(String program, Surroundings around, Optional<Path> topology) {
+    public DockerMachine(String program, CommandContext around, Optional<Path> topology) {
         this.program = program;
         this.around = around;
         this.topology = topology;
@@ -60,10 +67,10 @@ public final class DockerMachine {
 
     /** Runs the words typed and gives what the shell gets. */
     public int run(List<String> words) throws InterruptedException {
-        Typed globals;
+        ParsedArguments globals;
         try {
-            globals = Typed.of(GLOBALS, words, around.environment(), false);
-        } catch (WrongUsage wrong) {
+            globals = ParsedArguments.of(GLOBALS, words, around.environment(), false);
+        } catch (MachineUsageException wrong) {
             return misunderstood(wrong, Optional.empty(), GLOBALS);
         }
         if (globals.truth("version")) {
@@ -87,22 +94,22 @@ public final class DockerMachine {
         return run(globals, command.get(), help ? List.of("--help") : rest.subList(1, rest.size()), words);
     }
 
-    private int run(Typed globals, MachineCommand command, List<String> words, List<String> all)
+    private int run(ParsedArguments globals, MachineCommand command, List<String> words, List<String> all)
             throws InterruptedException {
         List<String> whole = new ArrayList<>(List.of(program));
         whole.addAll(all);
-        List<Flag> flags = new ArrayList<>(command.flags());
-        flags.add(Flag.truth("help", "show help").orLetter("h"));
+        List<MachineFlag> flags = new ArrayList<>(command.flags());
+        flags.add(MachineFlag.truth("help", "show help").orLetter("h"));
         try {
             boolean asksForHelp = !words.isEmpty() && HELP.contains(words.getFirst());
-            if (command instanceof CreateMachine create && !asksForHelp) {
-                Typed plain = Typed.plain(words, around.environment());
-                flags.addAll(create.driverOf(new Call(program, globals, command, plain, whole, around, topology))
+            if (command instanceof MachineCreateCommand create && !asksForHelp) {
+                ParsedArguments plain = ParsedArguments.plain(words, around.environment());
+                flags.addAll(create.driverOf(new MachineInvocation(program, globals, command, plain, whole, around, topology))
                         .flags());
             }
-            Typed typed = command.readsFlags() || asksForHelp
-                    ? Typed.of(flags, words, around.environment(), true)
-                    : Typed.plain(words, around.environment());
+            ParsedArguments typed = command.readsFlags() || asksForHelp
+                    ? ParsedArguments.of(flags, words, around.environment(), true)
+                    : ParsedArguments.plain(words, around.environment());
             if (asksForHelp || (command.readsFlags() && typed.truth("help"))) {
                 new MachineHelp(around.out(), program)
                         .of(
@@ -112,9 +119,9 @@ public final class DockerMachine {
                                         .toList());
                 return SUCCESS;
             }
-            command.run(new Call(program, globals, command, typed, whole, around, topology));
+            command.run(new MachineInvocation(program, globals, command, typed, whole, around, topology));
             return SUCCESS;
-        } catch (WrongUsage wrong) {
+        } catch (MachineUsageException wrong) {
             return misunderstood(wrong, Optional.of(command), flags);
         } catch (MachineError error) {
             around.err().println(error.getMessage());
@@ -132,17 +139,17 @@ public final class DockerMachine {
     }
 
     /** Docker Machine ends with 0 after a wrong option, of every command but {@code create}. */
-    private int misunderstood(WrongUsage wrong, Optional<MachineCommand> command, List<Flag> flags) {
+    private int misunderstood(MachineUsageException wrong, Optional<MachineCommand> command, List<MachineFlag> flags) {
         around.out().println("Incorrect Usage.");
         around.out().println();
         MachineHelp help = new MachineHelp(around.out(), program);
         command.ifPresentOrElse(each -> help.of(each, flags), () -> help.of(GLOBALS, MachineCommands.ALL));
         around.err().println(wrong.getMessage());
-        return command.filter(CreateMachine.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
+        return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }
 
     /** What {@code version} says. */
-    static String version() {
-        return "docker-machine version " + COMPATIBLE + ", build skep-" + Version.NUMBER;
+    public static String version() {
+        return "docker-machine version " + COMPATIBLE + ", build skep-" + SkepVersion.NUMBER;
     }
 }

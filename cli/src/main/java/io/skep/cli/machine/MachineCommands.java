@@ -1,32 +1,49 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.command.MachineActiveCommand;
+import io.skep.cli.machine.command.MachineCommand;
+import io.skep.cli.machine.command.MachineConfigCommand;
+import io.skep.cli.machine.command.MachineCreateCommand;
+import io.skep.cli.machine.command.MachineEnvCommand;
+import io.skep.cli.machine.command.MachineInspectCommand;
+import io.skep.cli.machine.command.MachineLsCommand;
+import io.skep.cli.machine.command.MachineMountCommand;
+import io.skep.cli.machine.command.MachinePowerCommand;
+import io.skep.cli.machine.command.MachinePropertyCommand;
+import io.skep.cli.machine.command.MachineProvisionCommand;
+import io.skep.cli.machine.command.MachineRegenerateCertsCommand;
+import io.skep.cli.machine.command.MachineRmCommand;
+import io.skep.cli.machine.command.MachineScpCommand;
+import io.skep.cli.machine.command.MachineSshCommand;
+import io.skep.cli.machine.command.MachineUpgradeCommand;
+import io.skep.cli.machine.command.MachineVersionCommand;
 import java.util.List;
 import java.util.Optional;
 
 /** The list of commands, in the order of the help. */
 final class MachineCommands {
     static final List<MachineCommand> ALL = List.of(
-            new ActiveMachine(),
-            new ConfigMachine(),
-            new CreateMachine(),
-            new EnvMachine(),
-            new InspectMachine(),
-            new ShowEach("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names."),
-            new PowerMachine(PowerMachine.Act.KILL),
-            new ListMachines(),
-            new ProvisionMachine(),
-            new RegenerateCertificates(),
-            new PowerMachine(PowerMachine.Act.RESTART),
-            new RemoveMachine(),
-            new SshMachine(),
-            new ScpMachine(),
-            new MountMachine(),
-            new PowerMachine(PowerMachine.Act.START),
-            new ShowEach("status", "Get the status of a machine", "Argument is a machine name."),
-            new PowerMachine(PowerMachine.Act.STOP),
-            new UpgradeMachine(),
-            new ShowEach("url", "Get the URL of a machine", "Argument is a machine name."),
-            new VersionOfMachine());
+            new MachineActiveCommand(),
+            new MachineConfigCommand(),
+            new MachineCreateCommand(),
+            new MachineEnvCommand(),
+            new MachineInspectCommand(),
+            new MachinePropertyCommand("ip", "Get the IP address of a machine", "Argument(s) are one or more machine names."),
+            new MachinePowerCommand(MachinePowerCommand.Act.KILL),
+            new MachineLsCommand(),
+            new MachineProvisionCommand(),
+            new MachineRegenerateCertsCommand(),
+            new MachinePowerCommand(MachinePowerCommand.Act.RESTART),
+            new MachineRmCommand(),
+            new MachineSshCommand(),
+            new MachineScpCommand(),
+            new MachineMountCommand(),
+            new MachinePowerCommand(MachinePowerCommand.Act.START),
+            new MachinePropertyCommand("status", "Get the status of a machine", "Argument is a machine name."),
+            new MachinePowerCommand(MachinePowerCommand.Act.STOP),
+            new MachineUpgradeCommand(),
+            new MachinePropertyCommand("url", "Get the URL of a machine", "Argument is a machine name."),
+            new MachineVersionCommand());
 
     private MachineCommands() {}
 

@@ -1,29 +1,31 @@
 package io.skep.cli.machine;
 
-import io.skep.cli.Version;
+import io.skep.cli.context.SkepVersion;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.command.MachineCommand;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 
 /** What {@code --help} shows. */
-final class MachineHelp {
+public final class MachineHelp {
     private static final String GAP = "   ";
 
     private final PrintWriter out;
     private final String program;
 
-    MachineHelp(PrintWriter out, String program) {
+    public MachineHelp(PrintWriter out, String program) {
         this.out = out;
         this.program = program;
     }
 
     /** Of the tool. */
-    void of(List<Flag> globals, List<MachineCommand> commands) {
+    void of(List<MachineFlag> globals, List<MachineCommand> commands) {
         out.println("Usage: " + program + " [OPTIONS] COMMAND [arg...]");
         out.println();
         out.println("Create and manage machines running Docker.");
         out.println();
-        out.println("Version: " + Version.NUMBER + " of skep");
+        out.println("Version: " + SkepVersion.NUMBER + " of skep");
         out.println();
         out.println("Options:");
         rows(
@@ -44,7 +46,7 @@ final class MachineHelp {
     }
 
     /** Of one command. */
-    void of(MachineCommand command, List<Flag> flags) {
+    public void of(MachineCommand command, List<MachineFlag> flags) {
         out.println("Usage: " + program + " " + command.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
         out.println();
         out.println(command.usage());
@@ -59,7 +61,7 @@ final class MachineHelp {
             rows(
                     GAP,
                     flags.stream()
-                            .sorted(Comparator.comparing(Flag::name))
+                            .sorted(Comparator.comparing(MachineFlag::name))
                             .map(flag -> List.of(flag.spelled(), flag.explained()))
                             .toList());
         }

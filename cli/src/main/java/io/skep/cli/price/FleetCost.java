@@ -1,12 +1,12 @@
 package io.skep.cli.price;
 
-import io.skep.drivers.HostType;
-import io.skep.plans.plan.Plan;
+import io.skep.drivers.host.HostType;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.state.Recorded;
-import io.skep.plans.state.State;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.math.BigDecimal;
@@ -118,8 +118,8 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
     }
 
     private static boolean pending(Optional<State> state, Address address) {
-        Optional<Recorded> recorded = state.flatMap(known -> known.recorded(address));
-        return recorded.filter(Recorded::pending).isPresent();
+        Optional<ResourceState> recorded = state.flatMap(known -> known.recorded(address));
+        return recorded.filter(ResourceState::pending).isPresent();
     }
 
     /** A plan that only records wants nothing; what is known counts then. */

@@ -2,7 +2,7 @@ package io.skep.cli.price;
 
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,6 +33,6 @@ public record Price(String driver, Entries settings, BigDecimal month) {
         return " "
                 + (setting.getValue() instanceof Value.Text(String text)
                         ? text
-                        : setting.getKey() + "=" + ValueText.line(setting.getValue()));
+                        : setting.getKey() + "=" + ValuePrinter.line(setting.getValue()));
     }
 }

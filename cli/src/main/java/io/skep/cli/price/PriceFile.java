@@ -1,29 +1,29 @@
 package io.skep.cli.price;
 
-import io.skep.drivers.Drivers;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.core.config.scope.AllowedNames;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.data.BlockShape;
+import io.skep.plans.hcl.data.BlockShapes;
+import io.skep.plans.hcl.data.DocumentReader;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Labels;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.schema.SchemaCheck;
+import io.skep.plans.schema.SchemaDecoder;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Range;
-import io.skep.plans.text.data.BlockShape;
-import io.skep.plans.text.data.BlockShapes;
-import io.skep.plans.text.data.DocumentReader;
-import io.skep.plans.text.eval.Evaluator;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.syntax.Block;
-import io.skep.plans.text.syntax.Body;
-import io.skep.plans.text.syntax.Expression;
-import io.skep.plans.text.value.Spelling;
+import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.AllowedNames;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ public final class PriceFile {
                     "Unknown driver",
                     "There is no driver \"" + driver + "\".",
                     block.labels().getFirst().range());
-            problems.add(Spelling.hint(driver, drivers.names())
+            problems.add(NameSuggester.hint(driver, drivers.names())
                     .map(unknown::withHint)
                     .orElse(unknown));
             return Optional.empty();
@@ -126,8 +126,8 @@ public final class PriceFile {
         return new Schema(all, List.of());
     }
 
-    private Entries decoded(Body body, Schema schema, String title, Range header) {
-        return SchemaCheck.decode(body, schema, title, header, Set.of(), this::value, problems)
+    private Entries decoded(Body body, Schema schema, String title, SourceRange header) {
+        return SchemaDecoder.decode(body, schema, title, header, Set.of(), this::value, problems)
                 .values();
     }
 

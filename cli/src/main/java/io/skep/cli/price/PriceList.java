@@ -1,7 +1,7 @@
 package io.skep.cli.price;
 
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;

@@ -1,9 +1,9 @@
 package io.skep.cli.simulated;
 
 import io.skep.cli.Main;
-import io.skep.cli.Rooms;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ import java.util.Map;
 public final class SimulatedSkep {
 
     private final Path folder;
-    private final Rooms rooms;
+    private final Components rooms;
     private final Pace pace;
     private final Map<String, String> environment;
 
@@ -32,15 +32,15 @@ public final class SimulatedSkep {
      * Skep in a topology's folder, with a world made for {@code folder.resolve(".skep")} and the pace of that world.
      */
     public SimulatedSkep(Path folder, SimulatedWorld world, Pace pace) {
-        this(folder, Rooms.in(world), pace, Map.of());
+        this(folder, Components.in(world), pace, Map.of());
     }
 
     /** The same where the world is kept in the folder, as it is behind the real command line. */
     public SimulatedSkep(Path folder, Pace pace) {
-        this(folder, Rooms.real(), pace, Map.of());
+        this(folder, Components.real(), pace, Map.of());
     }
 
-    private SimulatedSkep(Path folder, Rooms rooms, Pace pace, Map<String, String> environment) {
+    private SimulatedSkep(Path folder, Components rooms, Pace pace, Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
         this.folder = folder;
         this.rooms = rooms;
@@ -56,7 +56,7 @@ public final class SimulatedSkep {
     public Left type(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        Surroundings around = new Surroundings(
+        CommandContext around = new CommandContext(
                 new ByteArrayInputStream(new byte[0]),
                 new PrintWriter(out),
                 new PrintWriter(err),

@@ -1,5 +1,6 @@
 package io.skep.cli.simulated;
 
+import io.skep.cli.simulation.SimulatedFleet;
 import io.skep.plans.apply.Hosts;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.simulated.Fate;

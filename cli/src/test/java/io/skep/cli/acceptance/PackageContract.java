@@ -2,7 +2,7 @@ package io.skep.cli.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Version;
+import io.skep.cli.context.SkepVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ abstract class PackageContract {
     void it_prints_its_version_and_completes_its_commands() throws IOException, InterruptedException {
         Shell shell = shellIn("version");
 
-        assertThat(shell.succeed("skep version")).startsWith("skep v" + Version.NUMBER + "\n");
+        assertThat(shell.succeed("skep version")).startsWith("skep v" + SkepVersion.NUMBER + "\n");
         assertThat(shell.with("COMPLETION", share(shell) + "/bash-completion/completions/skep")
                         .succeed("""
                                 bash -c '. "$COMPLETION"; COMP_LINE="skep dest"; COMP_WORDS=(skep dest); COMP_CWORD=1
@@ -149,7 +149,7 @@ abstract class PackageContract {
         assertThat(bom).contains("CycloneDX").doesNotContain("junit");
         assertThat(shell.succeed("cd \"$INSTALLATION\"; find lib drivers -name '*.jar' -printf '%f\\n'")
                         .lines()
-                        .filter(jar -> !jar.endsWith("-" + Version.NUMBER + ".jar")))
+                        .filter(jar -> !jar.endsWith("-" + SkepVersion.NUMBER + ".jar")))
                 .hasSizeGreaterThan(50)
                 .allSatisfy(jar -> {
                     Matcher parts = Pattern.compile("(.+?)-(\\d.*)\\.jar").matcher(jar);

@@ -2,13 +2,13 @@ package io.skep.cli.compatibility;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.plans.remote.Output;
-import io.skep.plans.state.seal.Passphrase;
-import io.skep.plans.state.seal.Sealing;
-import io.skep.provision.bundle.BundleMaking;
+import io.skep.plans.core.encryption.Passphrase;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.remote.CommandResult;
+import io.skep.provision.bundle.BundleBuilder;
 import io.skep.provision.bundle.LocalPrograms;
-import io.skep.swarm.disaster.BackupFacts;
-import io.skep.swarm.disaster.BackupFile;
+import io.skep.swarm.recovery.BackupFile;
+import io.skep.swarm.recovery.BackupMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,13 +67,13 @@ final class ArchiveFixtures {
                 raft.directory().toString(),
                 "swarm");
         byte[] archive = Files.readAllBytes(project.file("raft.tar.gz"));
-        Sealing encryption = Sealing.with(new Passphrase(Project.PASSPHRASE));
+        StateEncryption encryption = StateEncryption.with(new Passphrase(Project.PASSPHRASE));
         backup(archive, "").write(project.file(".skep/backups/plain.backup"), encryption);
         backup(archive, "SWMKEY-1-fixture").write(project.file(".skep/backups/autolocked.backup"), encryption);
     }
 
     private static BackupFile backup(byte[] archive, String unlockKey) {
-        BackupFacts facts = new BackupFacts(
+        BackupMetadata facts = new BackupMetadata(
                 "shop",
                 "00000000-0000-4000-8000-000000000001",
                 "cluster1",
@@ -102,15 +102,15 @@ final class ArchiveFixtures {
                     if (command.get(1).equals("save")) {
                         Files.copy(image, Path.of(command.get(3)));
                     }
-                    return new Output(0, "linux/amd64", "");
+                    return new CommandResult(0, "linux/amd64", "");
                 },
                 _ -> {});
         TreeSet<String> images = new TreeSet<>(List.of("shop:1"));
-        new BundleMaking(project.file("archive.skepbundle"), new BundleMaking.Engine.Archive(engine), images)
+        new BundleBuilder(project.file("archive.skepbundle"), new BundleBuilder.Engine.Archive(engine), images)
                 .make(docker);
-        new BundleMaking(
+        new BundleBuilder(
                         project.file("packages.skepbundle"),
-                        new BundleMaking.Engine.Packages(parts.file("debs")),
+                        new BundleBuilder.Engine.Packages(parts.file("debs")),
                         images)
                 .make(docker);
     }

@@ -1,8 +1,7 @@
 package io.skep.cli.compatibility;
 
 import io.skep.cli.CommandLines;
-import io.skep.cli.Skep;
-import io.skep.cli.command.Surroundings;
+import io.skep.cli.context.CommandContext;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ final class CommandList {
     static SortedSet<String> current(Path scratch) {
         SortedSet<String> lines = new TreeSet<>();
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        add(lines, "", CommandLines.whole(Surroundings.ours(discarded, discarded)));
+        add(lines, "", CommandLines.whole(CommandContext.ours(discarded, discarded)));
         addMachine(lines, scratch);
         return lines;
     }

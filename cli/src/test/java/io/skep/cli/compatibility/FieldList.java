@@ -1,11 +1,11 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.Rooms;
+import io.skep.cli.components.Components;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.core.config.BlockType;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.topology.BlockType;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -17,7 +17,7 @@ final class FieldList {
 
     static SortedSet<String> current() {
         SortedSet<String> lines = new TreeSet<>();
-        for (BlockType block : Rooms.real().blocks()) {
+        for (BlockType block : Components.real().blocks()) {
             if (block.name().equals("host")) {
                 addHost(lines, block.schema());
             } else {

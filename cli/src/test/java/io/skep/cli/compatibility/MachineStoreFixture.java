@@ -1,10 +1,10 @@
 package io.skep.cli.compatibility;
 
 import io.skep.cli.Main;
-import io.skep.cli.Rooms;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
 import io.skep.provision.tls.StoreAuthority;
@@ -71,7 +71,7 @@ final class MachineStoreFixture {
         PrintWriter writer = new PrintWriter(output);
         FakePace clock = new FakePace();
         try (SimulatedWorld world = SimulatedWorld.inMemory(machine.resolve("skep/.skep"), clock, Fate.KIND)) {
-            Surroundings surroundings = new Surroundings(
+            CommandContext surroundings = new CommandContext(
                     InputStream.nullInputStream(),
                     writer,
                     writer,
@@ -80,7 +80,7 @@ final class MachineStoreFixture {
                             "HOME", project.directory().toString()),
                     _ -> Terminal.NONE,
                     clock,
-                    () -> Rooms.real().simulating(world));
+                    () -> Components.real().simulating(world));
             List<String> command = List.of(
                     "machine",
                     "create",

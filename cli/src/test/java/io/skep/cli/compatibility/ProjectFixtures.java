@@ -1,11 +1,11 @@
 package io.skep.cli.compatibility;
 
-import io.skep.cli.Rooms;
-import io.skep.cli.Skep;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.Terminal;
+import io.skep.plans.core.state.StateLock;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.state.Lock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -78,17 +78,17 @@ final class ProjectFixtures {
     private static void writeLocked(Project project) throws IOException, InterruptedException {
         project.run("apply", "-auto-approve");
         PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        Surroundings surroundings = new Surroundings(
+        CommandContext surroundings = new CommandContext(
                 InputStream.nullInputStream(),
                 discarded,
                 discarded,
                 Map.of(),
                 _ -> Terminal.NONE,
                 new FakePace(),
-                Rooms::real);
+                Components::real);
         Path state = project.file(".skep/state");
         List<Path> held;
-        try (Lock _ = Skep.in(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
+        try (StateLock _ = SkepCommand.in(project.directory(), surroundings).store().lock("apply", Duration.ZERO)) {
             held = files(state);
         }
         // Releasing the lock only adds a marker file.

@@ -2,9 +2,9 @@ package io.skep.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.state.seal.Passphrase;
-import io.skep.plans.state.seal.Sealing;
-import io.skep.swarm.disaster.BackupFile;
+import io.skep.plans.core.encryption.Passphrase;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.swarm.recovery.BackupFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,7 @@ class SwarmBackupTest {
         Project project = project(release);
 
         BackupFile backup = BackupFile.read(
-                project.file(".skep/backups/autolocked.backup"), Sealing.with(new Passphrase(Project.PASSPHRASE)));
+                project.file(".skep/backups/autolocked.backup"), StateEncryption.with(new Passphrase(Project.PASSPHRASE)));
 
         assertThat(backup.archive()).isEqualTo(Files.readAllBytes(project.file("raft.tar.gz")));
         assertThat(backup.facts().unlockKey()).isEqualTo("SWMKEY-1-fixture");

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.skep.cli.machine.host.EngineClient;
+import io.skep.cli.machine.host.TlsEngineClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +22,7 @@ final class TlsEngineServer implements AutoCloseable {
 
     /** Starts the server with {@code ca.pem}, {@code server.pem} and {@code server-key.pem} from a directory. */
     TlsEngineServer(Path certificates) throws IOException, GeneralSecurityException {
-        SSLContext context = EngineClient.context(
+        SSLContext context = TlsEngineClient.context(
                 certificates.resolve("ca.pem"),
                 certificates.resolve("server.pem"),
                 certificates.resolve("server-key.pem"));

@@ -1,10 +1,10 @@
 package io.skep.cli.idle;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import java.util.Collection;
 import java.util.List;
 
@@ -17,7 +17,7 @@ record IdleRule(OrderRule rule) implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         return rule.order(new Within(graph), planned);
     }
 

@@ -1,13 +1,13 @@
 package io.skep.cli.idle;
 
 import io.skep.cli.Main;
-import io.skep.cli.Rooms;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
-import io.skep.plans.apply.Step;
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.resource.ResourceType;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import java.io.PrintWriter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -30,12 +30,12 @@ public final class IdleSkep {
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         System.exit(Main.run(
                 List.of(typed),
-                new Surroundings(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), IdleSkep::rooms)));
+                new CommandContext(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), IdleSkep::rooms)));
     }
 
-    static Rooms rooms() {
-        Rooms real = Rooms.real();
-        return new Rooms(
+    static Components rooms() {
+        Components real = Components.real();
+        return new Components(
                 real.list().stream().map(IdleSkep::idle).toList(),
                 real.blocks(),
                 real.rules().stream().<OrderRule>map(IdleRule::new).toList(),

@@ -3,11 +3,11 @@ package io.skep.cli.idle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Main;
-import io.skep.cli.Rooms;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
-import io.skep.plans.plan.PlanFile;
+import io.skep.plans.core.plan.PlanFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -43,7 +43,7 @@ class IdleSkepTest {
     @Test
     void idle_steps_leave_the_same_entries_in_the_same_order_and_no_fewer_bytes(@TempDir Path real, @TempDir Path idle)
             throws IOException {
-        String ofReal = journal(real, Rooms.real());
+        String ofReal = journal(real, Components.real());
         String ofIdle = journal(idle, IdleSkep.rooms());
 
         assertThat(outline(ofIdle)).hasSizeGreaterThan(60).isEqualTo(outline(ofReal));
@@ -52,7 +52,7 @@ class IdleSkepTest {
 
     @Test
     void idle_steps_wait_for_the_same(@TempDir Path real, @TempDir Path idle) throws IOException {
-        List<String> ofReal = order(real, Rooms.real());
+        List<String> ofReal = order(real, Components.real());
 
         assertThat(ofReal)
                 .as("a rule has managers join in turn")
@@ -60,24 +60,24 @@ class IdleSkepTest {
         assertThat(order(idle, IdleSkep.rooms())).isEqualTo(ofReal);
     }
 
-    private static String journal(Path folder, Rooms rooms) throws IOException {
+    private static String journal(Path folder, Components rooms) throws IOException {
         type(folder, rooms, "apply", "-auto-approve", "-parallelism=1");
         return Files.readString(folder.resolve(".skep/state/journal-1.jsonl"));
     }
 
     /** Each step and what it comes after, by resource and number. */
-    private static List<String> order(Path folder, Rooms rooms) throws IOException {
+    private static List<String> order(Path folder, Components rooms) throws IOException {
         type(folder, rooms, "plan", "-out=saved");
         return PlanFile.read(folder.resolve("saved"), rooms.types()).steps().stream()
                 .map(step -> (step.id() + " after " + step.after()).replaceAll("-[A-Za-z]+", ""))
                 .toList();
     }
 
-    private static void type(Path folder, Rooms rooms, String... words) throws IOException {
+    private static void type(Path folder, Components rooms, String... words) throws IOException {
         Files.writeString(folder.resolve("topology.hcl"), FLEET);
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said);
-        Surroundings around = new Surroundings(
+        CommandContext around = new CommandContext(
                 InputStream.nullInputStream(), out, out, Map.of(), _ -> Terminal.NONE, Pace.real(), () -> rooms);
         int exit = Main.run(
                 Stream.concat(Stream.of("-chdir=" + folder), Stream.of(words)).toList(), around);

@@ -1,8 +1,8 @@
 package io.skep.cli.idle;
 
 import io.skep.drivers.simulated.SimulatedDriver;
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -51,7 +51,7 @@ record IdleStep(Step step) implements Step {
     }
 
     @Override
-    public Entries run(World world) {
+    public Entries run(ApplyContext world) {
         return LEARNED.getOrDefault(address().kind(), Entries.NONE);
     }
 

@@ -166,7 +166,7 @@ class InventoryTest {
     }
 
     private Inventory read(String name) {
-        return new AnsibleMachines(directory, Map.of("HOME", directory.toString())).read(name);
+        return new AnsibleInventoryReader(directory, Map.of("HOME", directory.toString())).read(name);
     }
 
     private List<String> hosts(String name) {

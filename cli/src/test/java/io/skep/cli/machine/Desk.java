@@ -2,10 +2,10 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.Rooms;
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.show.Terminal;
+import io.skep.cli.components.Components;
+import io.skep.cli.context.CommandContext;
 import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.terminal.Terminal;
 import io.skep.plans.apply.Pace;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Somebody who types {@code docker-machine}, with a store and an environment of their own. */
-final class Desk {
+public final class Desk {
     private final Map<String, String> environment = new TreeMap<>();
-    private Supplier<Rooms> rooms = Rooms::real;
+    private Supplier<Components> rooms = Components::real;
     private Pace pace = Pace.real();
     private Optional<Path> topology = Optional.empty();
 
@@ -32,7 +32,7 @@ final class Desk {
      */
     record Done(int code, String out, String err) {}
 
-    Desk(Path store) {
+    public Desk(Path store) {
         environment.put("MACHINE_STORAGE_PATH", store.toString());
         environment.put("USER", "somebody");
         environment.put("SHELL", "/bin/bash");
@@ -45,7 +45,7 @@ final class Desk {
 
     /** From now on all hosts are in a simulated world, with its time. */
     Desk in(SimulatedWorld world, Pace time) {
-        rooms = () -> Rooms.real().simulating(world);
+        rooms = () -> Components.real().simulating(world);
         pace = time;
         return this;
     }
@@ -68,12 +68,12 @@ final class Desk {
     }
 
     /** What a command finds, with nobody to read what it says. */
-    Surroundings around() {
+    public CommandContext around() {
         return around("", new StringWriter(), new StringWriter());
     }
 
-    private Surroundings around(String answer, StringWriter out, StringWriter err) {
-        return new Surroundings(
+    private CommandContext around(String answer, StringWriter out, StringWriter err) {
+        return new CommandContext(
                 new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8)),
                 new PrintWriter(out, true),
                 new PrintWriter(err, true),

@@ -3,7 +3,7 @@ package io.skep.cli.machine;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.skep.cli.machine.host.EngineClient;
+import io.skep.cli.machine.host.TlsEngineClient;
 import io.skep.provision.tls.StoreAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,7 +53,7 @@ record EngineOverTls(HttpsServer server) implements AutoCloseable {
         Path folder = Files.createDirectory(store.resolve("server"));
         Files.writeString(folder.resolve("cert.pem"), pair.certificate());
         Files.writeString(folder.resolve("key.pem"), pair.key());
-        return EngineClient.context(
+        return TlsEngineClient.context(
                 store.resolve("certs/ca.pem"), folder.resolve("cert.pem"), folder.resolve("key.pem"));
     }
 

@@ -2,7 +2,7 @@ package io.skep.cli.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.cli.machine.host.EngineClient;
+import io.skep.cli.machine.host.TlsEngineClient;
 import io.skep.cli.machine.store.GoJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class ScriptsTest {
 
         String told = runner("inspect", "web", "-f", "{{.HostOptions.AuthOptions.StorePath}}");
         Path certificates = Path.of(told.strip());
-        EngineClient client = new EngineClient(
+        TlsEngineClient client = new TlsEngineClient(
                 url.substring("tcp://".length()),
                 certificates.resolve("ca.pem"),
                 certificates.resolve("cert.pem"),

@@ -1,10 +1,10 @@
 package io.skep.cli.machine;
 
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.drivers.machine.gob.GobReader;
 import io.skep.drivers.machine.gob.GobWriter;
-import io.skep.drivers.machine.gob.Named;
-import io.skep.plans.text.eval.function.JsonReading;
-import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.hcl.codec.JsonEncoder;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -158,7 +158,7 @@ public final class ShellPlugin {
                 "Usage", Values.text(usage),
                 "EnvVar", Values.text(variable),
                 "Value", usual));
-        return new Named("*mcnflag." + type, fields).toEntries();
+        return new GobInterfaceValue("*mcnflag." + type, fields).toEntries();
     }
 
     private static final Value FLAGS = new Value.Items(List.of(
@@ -174,12 +174,12 @@ public final class ShellPlugin {
         heard.set(System.nanoTime());
         switch (method) {
             case "Close" -> System.exit(0);
-            case "SetConfigRaw" -> machine = (Entries) JsonReading.value(((Value.Text) argument).text());
+            case "SetConfigRaw" -> machine = (Entries) JsonDecoder.value(((Value.Text) argument).text());
             case "SetConfigFromFlags" ->
-                Values.entriesOf((Entries) Named.of(argument).value(), "Values")
+                Values.entriesOf((Entries) GobInterfaceValue.of(argument).value(), "Values")
                         .entries()
                         .forEach((name, value) ->
-                                machine = machine.with(name, Named.of(value).value()));
+                                machine = machine.with(name, GobInterfaceValue.of(value).value()));
             case "PreCreateCheck" -> {
                 if (text("shell-url").isEmpty()) {
                     throw new IOException("shell-url is missing");
@@ -202,7 +202,7 @@ public final class ShellPlugin {
         return switch (method) {
             case "GetVersion" -> new Answer(INT, Values.number(1));
             case "GetCreateFlags" -> new Answer(flags, FLAGS);
-            case "GetConfigRaw" -> new Answer(GobWriter.BYTES, Values.text(JsonText.of(machine)));
+            case "GetConfigRaw" -> new Answer(GobWriter.BYTES, Values.text(JsonEncoder.of(machine)));
             case "GetState" -> new Answer(INT, Values.number(runs() ? 1 : 4));
             case "GetURL" -> new Answer(GobWriter.TEXT, Values.text(url()));
             case "GetIP", "GetSSHHostname" -> new Answer(GobWriter.TEXT, Values.text(text("shell-address")));

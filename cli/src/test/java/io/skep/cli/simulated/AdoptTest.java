@@ -6,9 +6,9 @@ import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -339,8 +339,8 @@ class AdoptTest {
                 swarm().byHand(kind, id, AdoptTest::strip);
             }
         }
-        new EngineApi("one", world.engine("one")).revise(Route.to("/swarm"), Route.to("/swarm/update"), spec -> {
-            strip(Json.object().set("Spec", spec));
+        new EngineApi("one", world.engine("one")).revise(ApiPath.to("/swarm"), ApiPath.to("/swarm/update"), spec -> {
+            strip(EngineJson.object().set("Spec", spec));
             return spec;
         });
     }

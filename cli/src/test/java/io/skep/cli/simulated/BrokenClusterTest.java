@@ -2,6 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,7 +89,7 @@ class BrokenClusterTest {
         List<JsonNode> lines = fleet.run(command, "-json")
                 .out()
                 .lines()
-                .map(io.skep.swarm.engineapi.Json::parse)
+                .map(EngineJson::parse)
                 .toList();
         assertThat(lines.getLast().has("format_version"))
                 .as(lines.getLast().toString())

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  * Counts the nodes that skep has drained or removed and that the topology still wants. It remembers them from one apply to the next, so that an apply
  * that was killed or failed does not reset the count.
  */
-final class DisruptionWatch {
+public final class DisruptionWatch {
 
     private final SimulatedWorld world;
     private final Set<String> out = new TreeSet<>();
@@ -18,19 +18,19 @@ final class DisruptionWatch {
     private Optional<Shape> wanted = Optional.empty();
     private int changesChecked;
 
-    DisruptionWatch(SimulatedWorld world) {
+    public DisruptionWatch(SimulatedWorld world) {
         this.world = world;
     }
 
     /** A process begins. One without a topology, such as {@code skep drain}, does what the operator asked for and is not limited. */
-    void begin(Optional<Shape> shape) {
+    public void begin(Optional<Shape> shape) {
         wanted = shape;
         serving = active(true);
         out.removeIf(host -> serving.contains(host) || !isWanted(host));
     }
 
     /** Called after each request. Reports a node that was taken out while the batch was full. */
-    Optional<String> check() {
+    public Optional<String> check() {
         int changes = world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
         if (changes == changesChecked) {
             return Optional.empty();

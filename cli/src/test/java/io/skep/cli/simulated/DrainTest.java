@@ -6,6 +6,7 @@ import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -216,7 +217,7 @@ class DrainTest {
 
     @Test
     void hosts_and_services_that_are_not_there_are_told_at_once() {
-        swarm().makeByHand("services", io.skep.swarm.engineapi.Json.object().put("Name", "theirs"));
+        swarm().makeByHand("services", EngineJson.object().put("Name", "theirs"));
 
         assertThat(skep.type("drain", "zulu").err()).contains("No host is called zulu", "host.worker[\"echo\"]");
         assertThat(skep.type("drain", "delta", "-surge=some").err()).contains("none of start-first, all, none");

@@ -3,8 +3,8 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.resource.ResourceType;
 import io.skep.plans.schema.Schema;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.legacy.LegacySchema;

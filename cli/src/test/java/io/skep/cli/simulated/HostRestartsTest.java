@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
 import io.skep.drivers.simulated.SimulatedDriver;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class ImagesTest {
                         .forEach(node -> ((ObjectNode) node.path("Description"))
                                 .set(
                                         "Platform",
-                                        Json.object().put("OS", "linux").put("Architecture", "x86_64"))));
+                                        EngineJson.object().put("OS", "linux").put("Architecture", "x86_64"))));
     }
 
     private String must(String... words) {

@@ -1,9 +1,9 @@
 package io.skep.cli.simulated;
 
-import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeMember;
 import io.skep.swarm.fake.FakeSwarm;
+import io.skep.swarm.manager.Autolock;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,22 +11,22 @@ import java.util.Optional;
  * Somebody who runs an autolocked swarm and reads what skep says: who is asked for the unlock key takes a copy and gives it, and who is told that the
  * only manager is locked opens it with that copy. Unasked they do nothing, so that managers which can unlock each other have to.
  */
-final class KeyKeeper {
+public final class KeyKeeper {
 
     private final SimulatedWorld world;
     private Optional<String> copy = Optional.empty();
 
-    KeyKeeper(SimulatedWorld world) {
+    public KeyKeeper(SimulatedWorld world) {
         this.world = world;
     }
 
     /** What is in the environment of skep. */
-    Optional<String> variable(String name) {
+    public Optional<String> variable(String name) {
         return copy.filter(_ -> name.equals(Autolock.VARIABLE));
     }
 
     /** Does what warnings and errors ask for. */
-    void reads(List<String> said) {
+    public void reads(List<String> said) {
         if (said.stream().anyMatch(line -> line.contains("type skep swarm unlock"))) {
             copy.ifPresent(key -> lockedAlone().forEach(member -> member.unlock(key)));
         } else if (said.stream().anyMatch(line -> line.contains(Autolock.VARIABLE))) {
@@ -37,7 +37,7 @@ final class KeyKeeper {
     }
 
     /** Whether all that a swarm lacks is that its only manager gets the key, of which there is a copy. */
-    boolean canOpen(FakeSwarm swarm) {
+    public boolean canOpen(FakeSwarm swarm) {
         return copy.equals(Optional.of(swarm.unlockKey()))
                 && managers(swarm) == 1
                 && !lockedAlone().isEmpty();
@@ -54,7 +54,7 @@ final class KeyKeeper {
                 .toList();
     }
 
-    static long managers(FakeSwarm swarm) {
+    public static long managers(FakeSwarm swarm) {
         return swarm.objects("nodes").stream()
                 .filter(node -> node.has("ManagerStatus"))
                 .count();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -142,7 +142,7 @@ class LegacySwarmTest {
     @Test
     void it_moves_to_swarm_mode_by_a_plan_that_ends_it_first_and_leaves_what_users_run() throws IOException {
         must("apply", "-auto-approve");
-        containers("bravo").runByHand("shop", Json.object().put("Image", "shop:1"));
+        containers("bravo").runByHand("shop", EngineJson.object().put("Image", "shop:1"));
         write(MODERN);
 
         assertThat(must("plan", "-concise")).contains("5 to add, 0 to change, 3 to destroy");
@@ -178,7 +178,7 @@ class LegacySwarmTest {
             skep = new SimulatedSkep(folder, world, pace);
             write(LEGACY);
             must("apply", "-auto-approve");
-            containers("bravo").runByHand("shop", Json.object().put("Image", "shop:1"));
+            containers("bravo").runByHand("shop", EngineJson.object().put("Image", "shop:1"));
             write(MODERN);
 
             mortal.life = Life.until(at);
@@ -247,7 +247,7 @@ class LegacySwarmTest {
         assertThat(must("apply", "-auto-approve")).contains("0 added, 0 changed, 0 destroyed");
         nothingToDo();
         assertThat(containers("alpha").named("swarm-agent-master").orElseThrow().at("/Config/Labels"))
-                .isEqualTo(Json.object());
+                .isEqualTo(EngineJson.object());
 
         Files.delete(folder.resolve("adopted.hcl"));
         write(BARE.replace("engine {}\n", "engine {}\n  swarm { role = \"manager\" }\n"));
@@ -341,7 +341,7 @@ class LegacySwarmTest {
     }
 
     private static ObjectNode container(String command) {
-        ObjectNode body = Json.object().put("Image", "swarm:latest");
+        ObjectNode body = EngineJson.object().put("Image", "swarm:latest");
         List.of((command + " token://117c8d19ba140d7ba3259aae9012e22f").split(" ", -1))
                 .forEach(body.putArray("Cmd")::add);
         body.putObject("Labels");

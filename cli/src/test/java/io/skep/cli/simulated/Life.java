@@ -1,12 +1,12 @@
 package io.skep.cli.simulated;
 
 /** The life of one simulated process: it ends at a given event, and whatever is tried after that fails too. */
-final class Life {
+public final class Life {
 
     /** Stands for {@code kill -9}. */
-    @SuppressWarnings("serial") // never serialised
+    @SuppressWarnings("serial") public // never serialised
     static final class Killed extends Error {
-        Killed() {
+        public Killed() {
             super("killed", null, false, false);
         }
     }
@@ -21,17 +21,17 @@ final class Life {
     }
 
     /** One that is never killed. */
-    static Life whole() {
+    public static Life whole() {
         return new Life(Integer.MAX_VALUE, false);
     }
 
     /** One that ends at its n-th event, counted from 1; a number below 0 counts only those around writes of the state. */
-    static Life until(int event) {
+    public static Life until(int event) {
         return new Life(Math.abs(event), event < 0);
     }
 
     /** Something happens in the world that a kill may come before or after. */
-    synchronized void event() {
+    public synchronized void event() {
         pass(!writesOnly);
     }
 
@@ -47,7 +47,7 @@ final class Life {
         }
     }
 
-    synchronized boolean over() {
+    public synchronized boolean over() {
         return events >= end;
     }
 }

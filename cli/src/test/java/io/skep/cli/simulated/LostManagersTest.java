@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,10 +100,10 @@ class LostManagersTest {
         world.vanish("m-2");
         typed(0, "swarm", "recover", "-disaster", "-auto-approve");
         FakeSwarm swarm = world.swarms().iterator().next();
-        String ghost = swarm.makeByHand("nodes", Json.object().put("Role", "manager"));
+        String ghost = swarm.makeByHand("nodes", EngineJson.object().put("Role", "manager"));
         swarm.byHand("nodes", ghost, entry -> {
-            entry.put("Expelled", true).set("Status", Json.object());
-            entry.set("Description", Json.object().put("Hostname", "ghost"));
+            entry.put("Expelled", true).set("Status", EngineJson.object());
+            entry.set("Description", EngineJson.object().put("Hostname", "ghost"));
         });
 
         assertThat(typed(8, "swarm", "recover"))

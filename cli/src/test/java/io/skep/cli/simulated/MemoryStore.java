@@ -1,14 +1,14 @@
 package io.skep.cli.simulated;
 
-import io.skep.plans.failure.Locked;
-import io.skep.plans.state.Journal;
-import io.skep.plans.state.JournalEntry;
-import io.skep.plans.state.Ledger;
-import io.skep.plans.state.Lock;
-import io.skep.plans.state.State;
-import io.skep.plans.state.StateStore;
-import io.skep.plans.state.form.CheckedDocument;
-import io.skep.plans.state.form.StoredForm;
+import io.skep.plans.core.format.ChecksummedDocument;
+import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.state.Journal;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateBuilder;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.state.StateStore;
+import io.skep.plans.failure.StateLockedException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,11 +20,11 @@ import java.util.TreeMap;
 /** A state as texts in memory, as a store on disk would hold it; a process may be killed before and after every write. */
 public final class MemoryStore implements StateStore {
 
-    private static final CheckedDocument DOCUMENT = new CheckedDocument("state", List.of(), "");
+    private static final ChecksummedDocument DOCUMENT = new ChecksummedDocument("state", List.of(), "");
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final StoredForm form;
+    private final StoredJson form;
     private final List<String> everything = new ArrayList<>();
     private byte[] snapshot = {};
     private final List<String> journal = new ArrayList<>();
@@ -34,22 +34,22 @@ public final class MemoryStore implements StateStore {
     private boolean locked;
     private boolean exclusive = true;
 
-    MemoryStore(StoredForm form) {
+    public MemoryStore(StoredJson form) {
         this.form = form;
     }
 
     /** A new process comes to it; the lock of one that was killed is free. */
-    void enter(Life now) {
+    public void enter(Life now) {
         life = now;
         locked = false;
     }
 
     /** From now on whoever asks for the lock gets it, as from a store that is at fault. */
-    void breakLocks() {
+    public void breakLocks() {
         exclusive = false;
     }
 
-    boolean locked() {
+    public boolean locked() {
         return locked;
     }
 
@@ -70,7 +70,7 @@ public final class MemoryStore implements StateStore {
     public Optional<State> load() {
         if (read.isEmpty() && snapshot.length > 0) {
             State base = DOCUMENT.read(snapshot, "memory", State.class, form);
-            Ledger ledger = new Ledger(base);
+            StateBuilder ledger = new StateBuilder(base);
             if (journalSerial > base.serial()) {
                 entries().forEach(entry -> ledger.enter(journalSerial, entry));
             }
@@ -112,10 +112,10 @@ public final class MemoryStore implements StateStore {
     }
 
     @Override
-    public Lock lock(String operation, Duration patience) {
+    public StateLock lock(String operation, Duration patience) {
         life.write();
         if (locked && exclusive) {
-            throw new Locked("locked");
+            throw new StateLockedException("locked");
         }
         locked = true;
         return () -> {

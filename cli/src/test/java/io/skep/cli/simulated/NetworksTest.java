@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,7 +159,7 @@ class NetworksTest {
                 """;
         settle(lan);
 
-        new EngineApi("w", world.engine("w")).delete(Route.to("/networks", "local-lan"));
+        new EngineApi("w", world.engine("w")).delete(ApiPath.to("/networks", "local-lan"));
         assertThat(here.type("plan").out()).contains("config_network.lan", "hosts");
         settle(lan);
         assertThat(networkOf(world, "w")).isPresent();
@@ -184,6 +184,6 @@ class NetworksTest {
 
     private static Optional<ObjectNode> networkOf(SimulatedWorld world, String host) throws Exception {
         return new EngineApi(host, world.engine(host))
-                .find(Route.to("/networks", "lan").with("scope", "local"));
+                .find(ApiPath.to("/networks", "lan").with("scope", "local"));
     }
 }

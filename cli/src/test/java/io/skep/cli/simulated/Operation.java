@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * @param verb {@code apply}, {@code destroy}; what a {@link Rival} does: {@code save saved}; or what the world does: {@code vanish reboot cut leader}
  * @param what a shape, or the name of a host
  * @param kill at which event of its life the process is killed; 0 for not at all, below 0 to count only writes of the state
- * @param faults rates and seed, as {@link Faults} reads them; empty for none
+ * @param faults rates and seed, as {@link io.skep.cli.simulation.HostFaults} reads them; empty for none
  */
 public record Operation(String verb, String what, int kill, String faults) {
 
@@ -22,7 +22,7 @@ public record Operation(String verb, String what, int kill, String faults) {
             "conflict=0.2",
             "reboot=0.01");
 
-    static Operation apply(Shape shape) {
+    public static Operation apply(Shape shape) {
         return new Operation("apply", shape.toString().strip(), 0, "");
     }
 

@@ -1,37 +1,38 @@
 package io.skep.cli.simulated;
 
-import io.skep.plans.apply.Reach;
-import io.skep.plans.apply.Setting;
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
-import io.skep.plans.plan.Plan;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.OperationPlan;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.refresh.HostAccess;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.state.State;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.state.State;
-import io.skep.swarm.node.Draining;
-import io.skep.swarm.service.Rebalancing;
+import io.skep.swarm.node.drain.DrainOperations;
+import io.skep.swarm.service.RebalanceOperation;
 import java.util.List;
 
 /** Plans what the commands for day-to-day operations would do. */
-final class OperatorCommands {
+public final class OperatorCommands {
     private OperatorCommands() {}
 
     /** An operator's command: {@code drain delta}, {@code activate delta}, {@code rebalance}. */
-    static Plan plan(Setting setting, Operation operation) throws InterruptedException, RemoteException {
+    public static Plan plan(OperationContext setting, Operation operation) throws InterruptedException, RemoteException {
         State state = setting.store().load().orElseThrow();
-        Window window = Reach.of(setting, state).window();
+        ReadContext window = HostAccess.of(setting, state).window();
         List<Address> hosts = operation.what().isEmpty() ? List.of() : List.of(Address.of("host", operation.what()));
         List<Step> steps = switch (operation.verb()) {
             case "drain" -> {
-                Draining draining = Draining.of(window, hosts);
+                DrainOperations draining = DrainOperations.of(window, hosts);
                 if (!draining.refusals().isEmpty()) {
                     yield List.of();
                 }
-                yield Draining.drain(draining.others("drain", window), "start-first", false);
+                yield DrainOperations.drain(draining.others("drain", window), "start-first", false);
             }
-            case "activate" -> Draining.activate(Draining.of(window, hosts).others("active", window));
-            default -> Rebalancing.of(window, state, List.of()).steps(state);
+            case "activate" -> DrainOperations.activate(DrainOperations.of(window, hosts).others("active", window));
+            default -> RebalanceOperation.of(window, state, List.of()).steps(state);
         };
-        return io.skep.plans.plan.Operation.of(state, steps);
+        return OperationPlan.of(state, steps);
     }
 }

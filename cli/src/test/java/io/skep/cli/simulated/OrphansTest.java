@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.simulated.Fate;

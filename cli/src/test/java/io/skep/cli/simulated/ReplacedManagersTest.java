@@ -3,7 +3,7 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
-import io.skep.drivers.simulated.Machine;
+import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.simulated.Fate;
@@ -207,7 +207,7 @@ class ReplacedManagersTest {
     /** The number of each machine by its host: hosts are made side by side, so any may be the first. */
     private Map<String, Integer> numbers() {
         return world.machines().all().stream()
-                .collect(Collectors.toMap(machine -> machine.tag().name(), Machine::number));
+                .collect(Collectors.toMap(machine -> machine.tag().name(), SimulatedMachine::number));
     }
 
     private void byHand(String host, String role) {
@@ -234,7 +234,7 @@ class ReplacedManagersTest {
     }
 
     private List<String> images() {
-        return world.machines().all().stream().map(Machine::image).toList();
+        return world.machines().all().stream().map(SimulatedMachine::image).toList();
     }
 
     /** The only swarm that holds. */

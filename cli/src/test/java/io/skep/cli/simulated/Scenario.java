@@ -1,6 +1,7 @@
 package io.skep.cli.simulated;
 
 import io.skep.cli.simulated.promises.Promise;
+import io.skep.cli.simulation.Trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

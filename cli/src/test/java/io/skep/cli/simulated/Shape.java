@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public record Shape(
         SortedMap<String, String> hosts, SortedMap<String, String> services, SortedMap<String, String> settings) {
 
-    static final String TOPOLOGY = "shop";
+    public static final String TOPOLOGY = "shop";
 
     private static final List<String> NAMES = List.of("alpha", "bravo", "charlie", "delta", "echo", "foxtrot");
     private static final List<String> VERSIONS = List.of("27.5", "28.5", "29.0");
@@ -94,7 +94,7 @@ public record Shape(
     }
 
     /** Reads what {@link #toString} wrote. */
-    static Shape of(String text) {
+    public static Shape of(String text) {
         Shape shape = new Shape(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (String word : text.isBlank() ? new String[0] : text.strip().split(" +")) {
             String[] sides = word.split("=", 2);
@@ -107,7 +107,7 @@ public record Shape(
         return shape;
     }
 
-    String hcl() {
+    public String hcl() {
         StringBuilder text = new StringBuilder("skep { name = \"" + TOPOLOGY + "\" }\n");
         String authority = settings.getOrDefault("tls", "");
         text.append("engine \"all\" {\n  version = \"%s\"\n  labels = { size = \"%s\" }\n%s}\n"

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.remote.OutOfRoom;
+import io.skep.plans.remote.CapacityException;
+import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.remote.Shortage;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
@@ -59,7 +59,7 @@ class ShortagesTest {
         @Override
         public Found create(Site site, HostTag tag) throws RemoteException {
             String zone = tag.name().startsWith("worker") ? "north-1a" : "north-1b";
-            throw new OutOfRoom(new Shortage("m.large", zone, "Exhausted", "Room for 0.", "Write other zones."));
+            throw new CapacityException(new CapacityShortage("m.large", zone, "Exhausted", "Room for 0.", "Write other zones."));
         }
 
         @Override

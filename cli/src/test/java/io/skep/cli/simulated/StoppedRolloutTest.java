@@ -2,7 +2,8 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Outcome;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.apply.ApplyResult;
 import org.junit.jupiter.api.Test;
 
 /** What ends a rollout early: the first request to stop, and any failed step. */
@@ -13,7 +14,7 @@ class StoppedRolloutTest {
     void the_first_request_to_stop_ends_a_wait() throws Exception {
         try (Trial trial = new Trial("stopped-wait")) {
             trial.stopAt("ConvergeService");
-            Outcome outcome = trial.perform(Operation.apply(START)).outcome().orElseThrow();
+            ApplyResult outcome = trial.perform(Operation.apply(START)).outcome().orElseThrow();
             assertThat(outcome.interrupted()).isTrue();
             assertThat(outcome.skipped()).anyMatch(step -> step.endsWith("ConvergeService"));
             trial.stopAt("");

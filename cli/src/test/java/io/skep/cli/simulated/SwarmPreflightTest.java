@@ -2,7 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +65,7 @@ class SwarmPreflightTest {
     @Test
     void destroy_is_refused_at_once_while_an_unmanaged_service_runs() throws IOException {
         Fleet fleet = new Fleet(directory, "");
-        ObjectNode service = Json.object().put("Name", "theirs");
+        ObjectNode service = EngineJson.object().put("Name", "theirs");
         service.putObject("TaskTemplate").putObject("ContainerSpec").put("Image", "theirs:1");
         fleet.swarm().makeByHand("services", service);
         fleet.succeeds("status");

@@ -1,25 +1,26 @@
 package io.skep.cli.simulated;
 
 import io.skep.plans.apply.Pace;
-import io.skep.plans.apply.Preflight;
-import io.skep.plans.failure.Unfit;
-import io.skep.plans.plan.Plan;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Severity;
+import io.skep.plans.core.apply.Preflight;
+import io.skep.plans.core.apply.PreflightContext;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.failure.PreflightFailure;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostPreflight;
 import io.skep.swarm.node.SwarmPreflight;
 import java.util.List;
 
 /** The preflight checks of {@code skep apply}, without their output. */
-record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Told {
+public record TrialPreflight(boolean withHosts, Pace pace) implements Preflight, HostPreflight.Told {
     @Override
-    public void over(Plan plan, io.skep.plans.apply.PreflightContext context) throws InterruptedException {
+    public void over(Plan plan, PreflightContext context) throws InterruptedException {
         List<Diagnostic> errors = SwarmPreflight.check(plan, context).stream()
                 .filter(each -> each.severity() == Severity.ERROR)
                 .toList();
         if (!errors.isEmpty()) {
-            throw new Unfit(errors.toString());
+            throw new PreflightFailure(errors.toString());
         }
         if (withHosts) {
             new HostPreflight(pace::now, _ -> {}, this).over(plan, context);

@@ -2,6 +2,7 @@ package io.skep.cli.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.cli.simulation.Trial;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package io.skep.cli.team;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.local.LocalPaths;
-import io.skep.plans.resource.Types;
-import io.skep.plans.state.Recorded;
-import io.skep.plans.state.State;
-import io.skep.plans.state.store.KeptStore;
-import io.skep.plans.state.store.local.LocalStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +56,10 @@ class HostPathsTest {
 
     /** Rewrites the outputs as earlier releases stored them on a machine whose directories do not exist here. */
     private static void storeAbsolutePaths(Teammate teammate) {
-        KeptStore store = new LocalStore(teammate.file(""), new Types(List.of()), new FakePace());
+        BackendStateStore store = new LocalStateStore(teammate.file(""), new ResourceTypes(List.of()), new FakePace());
         State before = store.load().orElseThrow();
         State after = before;
-        for (Recorded each : before.resources().values().stream()
+        for (ResourceState each : before.resources().values().stream()
                 .filter(one -> one.address().kind().equals("host"))
                 .toList()) {
             after = after.with(each.learned(LocalPaths.map(

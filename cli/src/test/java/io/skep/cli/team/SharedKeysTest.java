@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.skep.cli.simulated.SimulatedSkep;
 import io.skep.cli.simulated.SimulatedWorld;
 import io.skep.plans.fake.FakePace;
-import io.skep.plans.local.LocalFolder;
+import io.skep.plans.local.LocalDirectory;
 import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -136,8 +136,8 @@ class SharedKeysTest {
         mover.run("state", "push", "pulled.json");
 
         assertThat(pulled).contains("encrypted_keys").doesNotContain("PRIVATE KEY");
-        LocalFolder.remove(mover.file("keys"));
-        LocalFolder.remove(mover.file("tls"));
+        LocalDirectory.remove(mover.file("keys"));
+        LocalDirectory.remove(mover.file("tls"));
         mover.run("apply", "-auto-approve", "-var=hosts=2");
     }
 

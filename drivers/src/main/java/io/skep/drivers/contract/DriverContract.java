@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.NotSetUp;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +39,7 @@ public abstract class DriverContract extends HostContract {
     private Optional<Found> neverMade() throws Exception {
         try {
             return driver().find(site(), tag());
-        } catch (NotSetUp nothingToFindItBy) {
+        } catch (DriverUnavailableException nothingToFindItBy) {
             return Optional.empty();
         }
     }

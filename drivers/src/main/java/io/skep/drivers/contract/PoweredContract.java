@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
@@ -19,29 +19,29 @@ public abstract class PoweredContract extends DriverContract {
         HostTag tag = sites().tag("alpha");
         Found made = driver().create(site, tag);
         int objects = objects();
-        for (Powered.Power off : waysOff()) {
+        for (PowerControl.Power off : waysOff()) {
             power(off);
             power(off);
             assertThat(driver().find(site, tag))
                     .as(off.name())
                     .map(Found::ready)
                     .contains(false);
-            power(Powered.Power.ON);
-            power(Powered.Power.ON);
+            power(PowerControl.Power.ON);
+            power(PowerControl.Power.ON);
             assertThat(driver().find(site, tag))
                     .as(off.name())
                     .map(Found::ready)
                     .contains(true);
             assertThat(driver().find(site, tag)).map(Found::id).contains(made.id());
         }
-        power(Powered.Power.OFF);
+        power(PowerControl.Power.OFF);
         assertThat(driver().create(site, tag).ready()).isTrue();
         assertThat(objects()).isEqualTo(objects);
     }
 
     @Test
     void a_host_that_is_off_is_destroyed_as_any_other() throws Exception {
-        for (Powered.Power off : waysOff()) {
+        for (PowerControl.Power off : waysOff()) {
             driver().create(sites().site(settings()), sites().tag("alpha"));
             power(off);
             driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -49,15 +49,15 @@ public abstract class PoweredContract extends DriverContract {
         }
     }
 
-    private List<Powered.Power> waysOff() {
-        return ((Powered) driver())
+    private List<PowerControl.Power> waysOff() {
+        return ((PowerControl) driver())
                 .powers(Entries.of(settings())).stream()
-                        .filter(each -> each != Powered.Power.ON)
+                        .filter(each -> each != PowerControl.Power.ON)
                         .sorted()
                         .toList();
     }
 
-    private void power(Powered.Power wanted) throws Exception {
-        ((Powered) driver()).power(sites().site(settings()), sites().tag("alpha"), wanted);
+    private void power(PowerControl.Power wanted) throws Exception {
+        ((PowerControl) driver()).power(sites().site(settings()), sites().tag("alpha"), wanted);
     }
 }

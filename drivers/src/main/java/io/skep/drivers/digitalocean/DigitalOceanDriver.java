@@ -1,17 +1,17 @@
 package io.skep.drivers.digitalocean;
 
 import io.skep.drivers.Driver;
-import io.skep.drivers.Ensured;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.NotSetUp;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.machine.Plugin.Power;
+import io.skep.drivers.support.IdempotentCreate;
+import io.skep.drivers.support.Web;
+import io.skep.drivers.support.Wire;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
@@ -29,11 +29,11 @@ import java.util.Optional;
  * Hosts are Droplets of DigitalOcean. Tags and firewalls come before the Droplet and go after it, so that what a kill leaves is found by
  * its tags.
  */
-public final class DigitalOceanDriver implements Driver, Powered {
+public final class DigitalOceanDriver implements Driver, PowerControl {
 
-    private final Account account;
+    private final DigitalOceanClient account;
     private final Droplets droplets;
-    private final Firewalls firewalls;
+    private final DropletFirewalls firewalls;
 
     /** The driver with the token of the environment. */
     public DigitalOceanDriver() {
@@ -41,9 +41,9 @@ public final class DigitalOceanDriver implements Driver, Powered {
     }
 
     DigitalOceanDriver(Map<String, String> environment, Wire wire, Duration pause) {
-        this.account = new Account(environment, wire);
+        this.account = new DigitalOceanClient(environment, wire);
         this.droplets = new Droplets(account, pause);
-        this.firewalls = new Firewalls(account);
+        this.firewalls = new DropletFirewalls(account);
     }
 
     @Override
@@ -73,10 +73,10 @@ public final class DigitalOceanDriver implements Driver, Powered {
 
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        if (tagIsThere(Tags.of(tag))) {
+        if (tagIsThere(DropletTags.of(tag))) {
             return Optional.of("its tag and firewall");
         }
-        String shared = Tags.of(tag.owner());
+        String shared = DropletTags.of(tag.owner());
         boolean alone = tagIsThere(shared) && droplets.tagged(shared).isEmpty();
         return alone ? Optional.of("the tag and firewall of its topology") : Optional.empty();
     }
@@ -84,11 +84,11 @@ public final class DigitalOceanDriver implements Driver, Powered {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         if (account.token().isEmpty()) {
-            throw new NotSetUp("The environment has no DIGITALOCEAN_TOKEN.");
+            throw new DriverUnavailableException("The environment has no DIGITALOCEAN_TOKEN.");
         }
         List<Tagged> ours = new ArrayList<>();
         for (Droplet droplet : droplets.all()) {
-            Tags.read(droplet.tags())
+            DropletTags.read(droplet.tags())
                     .filter(tag -> tag.owner().topology().equals(site.owner().topology()))
                     .ifPresent(tag -> ours.add(new Tagged(tag, found(site, droplet))));
         }
@@ -108,12 +108,12 @@ public final class DigitalOceanDriver implements Driver, Powered {
         // Whoever removes what is shared as the last one must not come in between.
         synchronized (this) {
             key(site).ensure();
-            tag(Tags.of(tag.owner()));
+            tag(DropletTags.of(tag.owner()));
             firewalls.ensure(tag.owner());
-            tag(Tags.of(tag));
+            tag(DropletTags.of(tag));
             firewalls.ensure(tag, settings.openings());
         }
-        Droplet droplet = Ensured.by(
+        Droplet droplet = IdempotentCreate.by(
                 () -> droplets.of(tag),
                 () -> droplets.create(tag, settings, key(site).ensure()));
         return found(site, droplets.running(tag, droplet.id()));
@@ -134,7 +134,7 @@ public final class DigitalOceanDriver implements Driver, Powered {
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        String own = Tags.of(tag);
+        String own = DropletTags.of(tag);
         for (Droplet droplet : droplets.tagged(own)) {
             droplets.delete(tag, droplet);
         }
@@ -142,13 +142,13 @@ public final class DigitalOceanDriver implements Driver, Powered {
         synchronized (this) {
             firewalls.remove(own);
             for (String name : tags()) {
-                if (name.startsWith(Tags.keysOf(tag))) {
+                if (name.startsWith(DropletTags.keysOf(tag))) {
                     account.delete("/tags/" + name);
                 }
             }
             account.delete("/tags/" + own);
             if (nobodyLeft(tag.owner())) {
-                String shared = Tags.of(tag.owner());
+                String shared = DropletTags.of(tag.owner());
                 firewalls.remove(shared);
                 account.delete("/tags/" + shared);
                 key(site).remove();
@@ -159,7 +159,7 @@ public final class DigitalOceanDriver implements Driver, Powered {
     /** Whether no host of a topology is there or on its way: each has a tag from the beginning to the end. */
     private boolean nobodyLeft(Ownership owner) throws RemoteException, InterruptedException {
         return tags().stream()
-                .flatMap(name -> Tags.read(List.of(name)).stream())
+                .flatMap(name -> DropletTags.read(List.of(name)).stream())
                 .noneMatch(tag -> tag.owner().equals(owner));
     }
 
@@ -170,7 +170,7 @@ public final class DigitalOceanDriver implements Driver, Powered {
     }
 
     private void tag(String name) throws RemoteException, InterruptedException {
-        Ensured.by(() -> account.find("/tags/" + name), () -> account.post("/tags", Map.of("name", name)));
+        IdempotentCreate.by(() -> account.find("/tags/" + name), () -> account.post("/tags", Map.of("name", name)));
     }
 
     private boolean tagIsThere(String name) throws RemoteException, InterruptedException {
@@ -180,7 +180,7 @@ public final class DigitalOceanDriver implements Driver, Powered {
     private static Found found(Site site, Droplet droplet) {
         Optional<Endpoint> endpoint = droplet.address("public")
                 .filter(address -> droplet.runs())
-                .flatMap(address -> Tags.key(droplet.tags())
+                .flatMap(address -> DropletTags.key(droplet.tags())
                         .map(line -> new Endpoint(
                                 address,
                                 22,

@@ -5,9 +5,9 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.SshKey;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.remote.OutOfRoom;
+import io.skep.plans.remote.CapacityException;
+import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.remote.Shortage;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The Droplets of an account. */
-record Droplets(Account account, Duration pause) {
+record Droplets(DigitalOceanClient account, Duration pause) {
 
     private static final int TRIES = 300;
     private static final String LIMIT = "droplet limit";
@@ -31,9 +31,9 @@ record Droplets(Account account, Duration pause) {
     Optional<Droplet> of(HostTag tag) throws RemoteException, InterruptedException {
         String name = nameOf(tag);
         for (Droplet droplet : named(name)) {
-            if (!droplet.tags().contains(Tags.of(tag))) {
+            if (!droplet.tags().contains(DropletTags.of(tag))) {
                 throw new ForeignHost("There is a Droplet " + name + " (" + droplet.id() + ") already, and "
-                        + Tags.read(droplet.tags())
+                        + DropletTags.read(droplet.tags())
                                 .map(its -> "it belongs to " + its.address() + " of topology \""
                                         + its.owner().topology() + "\" with lineage "
                                         + its.owner().lineage())
@@ -42,7 +42,7 @@ record Droplets(Account account, Duration pause) {
                         + "), or name this host otherwise.");
             }
         }
-        return tagged(Tags.of(tag)).stream().findFirst();
+        return tagged(DropletTags.of(tag)).stream().findFirst();
     }
 
     /** Those with a host's tag, whatever else bears its name. */
@@ -69,7 +69,7 @@ record Droplets(Account account, Duration pause) {
         CloudInit init = new CloudInit(tag.name(), settings.user(), hostKey, loginLine);
         Ownership owner = tag.owner();
         List<String> tags = new ArrayList<>(Values.textsOf(settings.written(), "tags"));
-        tags.addAll(List.of(Tags.of(owner), Tags.of(tag), Tags.ofKey(tag, hostKey.publicLine())));
+        tags.addAll(List.of(DropletTags.of(owner), DropletTags.of(tag), DropletTags.ofKey(tag, hostKey.publicLine())));
         TreeMap<String, Object> wanted = new TreeMap<>(Map.of(
                 "name", nameOf(tag),
                 "region", settings.text("region", ""),
@@ -86,11 +86,11 @@ record Droplets(Account account, Duration pause) {
         }
         try {
             return new Droplet(account.post("/droplets", wanted).path("droplet"));
-        } catch (Refused refused) {
+        } catch (DigitalOceanApiException refused) {
             // DigitalOcean has no code for it.
             if (refused.said().contains(LIMIT)) {
-                throw new OutOfRoom(
-                        new Shortage(
+                throw new CapacityException(
+                        new CapacityShortage(
                                 settings.size(),
                                 "this account",
                                 LIMIT,

@@ -4,7 +4,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.fake.FakeMachines.Machine;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Makes machines in memory, in two acts each; keeps the contract of drivers. Its addresses lead nowhere. */
-public final class FakeDriver implements Driver, Powered {
+public final class FakeDriver implements Driver, PowerControl {
 
     private final FakeMachines machines;
     private final Consumer<String> afterAct;

@@ -5,12 +5,12 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
-import io.skep.drivers.generic.config.Person;
+import io.skep.drivers.generic.sshconfig.LocalUser;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -45,10 +45,10 @@ public final class GenericDriver implements Driver {
     public Entries completed(Entries settings, Beside beside) {
         Optional<String> file = Values.textOf(settings, "ssh_config");
         if (file.isPresent()) {
-            Person person = Person.ours(beside.environment());
+            LocalUser person = LocalUser.ours(beside.environment());
             String written = file.get();
             Path path = written.startsWith("~/") ? person.home().resolve(written.substring(2)) : beside.path(written);
-            return new ConfiguredAccess(path, person).completed(settings);
+            return new SshConfigDefaults(path, person).completed(settings);
         }
         Entries all =
                 settings.get("port") instanceof Value.Nothing ? settings.with("port", Values.number(22)) : settings;
@@ -62,14 +62,14 @@ public final class GenericDriver implements Driver {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) {
-        if (!Opaque.origins(List.of(site.settings().get("jump"))).isEmpty()) {
+        if (!OpaqueValues.origins(List.of(site.settings().get("jump"))).isEmpty()) {
             return Optional.empty(); // without its jump it would be looked for where it is not
         }
         return Values.textOf(site.settings(), "address")
                 .map(address -> new Found(
                         address,
                         true,
-                        Optional.of(new Access(site).endpoint(address)),
+                        Optional.of(new EndpointResolver(site).endpoint(address)),
                         Optional.empty(),
                         Entries.NONE));
     }
@@ -112,6 +112,6 @@ public final class GenericDriver implements Driver {
 
     @Override
     public List<String> problems(Entries settings) {
-        return AccessProblems.of(settings);
+        return AccessValidator.of(settings);
     }
 }

@@ -14,15 +14,15 @@ import java.util.Map;
  */
 final class Capabilities {
 
-    private final Docker docker;
-    private final Map<Engine, List<String>> known = new HashMap<>();
+    private final DockerCli docker;
+    private final Map<DockerEndpoint, List<String>> known = new HashMap<>();
 
-    Capabilities(Docker docker) {
+    Capabilities(DockerCli docker) {
         this.docker = docker;
     }
 
     /** Those the engine grants: on this machine those of this very process, else found by trying, once. */
-    synchronized List<String> grantedBy(Engine engine, String image) throws RemoteException, InterruptedException {
+    synchronized List<String> grantedBy(DockerEndpoint engine, String image) throws RemoteException, InterruptedException {
         List<String> granted = known.get(engine);
         if (granted == null) {
             granted = engine.here() ? ofThisMachine() : grantedOf(LinuxCapabilities.NAMES, image);

@@ -1,10 +1,10 @@
 package io.skep.drivers.lab;
 
-import io.skep.drivers.NotSetUp;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Site;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,23 +28,23 @@ final class HostImage {
 
     private static final Duration LIMIT = Duration.ofMinutes(20);
 
-    private final Docker docker;
+    private final DockerCli docker;
     private final LocalMachine machine;
     private final ReentrantLock one = new ReentrantLock();
 
-    HostImage(Docker docker, LocalMachine machine) {
+    HostImage(DockerCli docker, LocalMachine machine) {
         this.docker = docker;
         this.machine = machine;
     }
 
     /** {@code skep-host:bookworm-0123456789ab}, {@code skep-host:trixie-own-0123456789ab}. */
-    static String name(String suite, Kernel kernel) {
-        String kind = kernel == Kernel.OWN ? suite + "-own" : suite;
+    static String name(String suite, LabKernel kernel) {
+        String kind = kernel == LabKernel.OWN ? suite + "-own" : suite;
         return "skep-host:" + kind + "-" + hash(recipe()).substring(0, 12);
     }
 
     /** {@code skep-host:bookworm-0123456789ab-engine-0123}. */
-    static String nameWithEngine(String suite, Kernel kernel) {
+    static String nameWithEngine(String suite, LabKernel kernel) {
         return name(suite, kernel) + "-engine-"
                 + hash(withEngine(suite, kernel)).substring(0, 4);
     }
@@ -72,7 +72,7 @@ final class HostImage {
         }
     }
 
-    private static byte[] withEngine(String suite, Kernel kernel) {
+    private static byte[] withEngine(String suite, LabKernel kernel) {
         return """
                 FROM %s
                 RUN DEBIAN_FRONTEND=noninteractive apt-get install -qq --yes --no-download --no-install-recommends %s
@@ -86,7 +86,7 @@ final class HostImage {
 
     private void make(String image, LabSettings settings, Site site) throws RemoteException, InterruptedException {
         if (lacksBuilder(settings)) {
-            throw new NotSetUp("mmdebstrap, which builds the host image, is not installed."
+            throw new DriverUnavailableException("mmdebstrap, which builds the host image, is not installed."
                     + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
         }
         String from = source(settings);
@@ -104,13 +104,13 @@ final class HostImage {
                         settings.suite(),
                         from,
                         settings.kernel().word());
-                Output output = LocalProcess.quiet(words, LIMIT).run();
+                CommandResult output = LocalProcess.quiet(words, LIMIT).run();
                 if (!output.ok()) {
                     throw new UserError("The host image for " + settings.system()
-                            + (settings.kernel() == Kernel.OWN ? " with a kernel of its own" : "")
+                            + (settings.kernel() == LabKernel.OWN ? " with a kernel of its own" : "")
                             + " could not be made from "
                             + (from.equals("packages") ? "Debian packages" : "an image") + ": "
-                            + Docker.reason(output));
+                            + DockerCli.reason(output));
                 }
             } finally {
                 Files.deleteIfExists(script);

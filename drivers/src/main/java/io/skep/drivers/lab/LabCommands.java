@@ -169,7 +169,7 @@ final class LabCommands {
         List<String> words = new ArrayList<>();
         // A kernel of its own has its memory in the container's, beside what the container itself needs.
         settings.memory()
-                .filter(_ -> settings.kernel() == Kernel.SHARED)
+                .filter(_ -> settings.kernel() == LabKernel.SHARED)
                 .ifPresent(bytes -> words.addAll(List.of("--memory", Long.toString(bytes))));
         settings.cpus().ifPresent(number -> words.addAll(List.of("--cpus", number.toPlainString())));
         settings.address().ifPresent(address -> words.addAll(List.of("--ip", address)));

@@ -1,17 +1,17 @@
 package io.skep.drivers.lab;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LocalSetup;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.NotSetUp;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
-import io.skep.drivers.SshGreeting;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.vm.SshReadiness;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -24,29 +24,29 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Hosts are containers with systemd and sshd on a Docker Engine. */
-public final class LabDriver implements Driver, Powered {
+public final class LabDriver implements Driver, PowerControl {
 
     /** Hosts that come and go together. */
     private record Place(Ownership owner, Path ownFolder) {}
 
-    private final Docker docker;
-    private final SshGreeting greeting;
+    private final DockerCli docker;
+    private final SshReadiness greeting;
     private final LocalMachine machine;
     private final HostImage images;
     private final Capabilities capabilities;
-    private final Map<Place, Commons> shared = new ConcurrentHashMap<>();
-    private volatile Optional<Engine> known = Optional.empty();
+    private final Map<Place, SharedLabResources> shared = new ConcurrentHashMap<>();
+    private volatile Optional<DockerEndpoint> known = Optional.empty();
 
     /** The driver on the engine that the docker command of this machine talks to. */
     public LabDriver() {
-        this(new DockerProcess(), SshGreeting.REAL);
+        this(new DockerProcess(), SshReadiness.REAL);
     }
 
-    LabDriver(Docker docker, SshGreeting greeting) {
+    LabDriver(DockerCli docker, SshReadiness greeting) {
         this(docker, greeting, LocalMachine.current());
     }
 
-    LabDriver(Docker docker, SshGreeting greeting, LocalMachine machine) {
+    LabDriver(DockerCli docker, SshReadiness greeting, LocalMachine machine) {
         this.docker = docker;
         this.greeting = greeting;
         this.machine = machine;
@@ -71,9 +71,9 @@ public final class LabDriver implements Driver, Powered {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Engine engine = engine();
-        Containers containers = containers(engine);
-        Optional<Marked> container = containers.of(tag);
+        DockerEndpoint engine = engine();
+        LabContainers containers = containers(engine);
+        Optional<LabeledObject> container = containers.of(tag);
         if (container.isPresent()) {
             return Optional.of(facts(container.get().id()).found(engine, loginKey(site)));
         }
@@ -92,9 +92,9 @@ public final class LabDriver implements Driver, Powered {
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
-        Engine engine = engine();
+        DockerEndpoint engine = engine();
         List<Tagged> ours = new ArrayList<>();
-        for (Marked container : containers(engine).all()) {
+        for (LabeledObject container : containers(engine).all()) {
             Optional<HostTag> tag = container
                     .hostTag()
                     .filter(its -> its.owner().topology().equals(site.owner().topology()));
@@ -117,7 +117,7 @@ public final class LabDriver implements Driver, Powered {
         try {
             containers(engine());
             hasImage = images.hasBaseImage(lab);
-        } catch (NotSetUp missing) {
+        } catch (DriverUnavailableException missing) {
             needed.add(
                     machine.has("docker") && machine.has("dockerd") ? LabSetup.START_ENGINE : LabSetup.INSTALL_ENGINE);
         } catch (RemoteException unreachable) {
@@ -132,12 +132,12 @@ public final class LabDriver implements Driver, Powered {
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Engine engine = engine();
+        DockerEndpoint engine = engine();
         LabSettings settings = LabSettings.of(site.settings());
-        Containers containers = containers(engine);
+        LabContainers containers = containers(engine);
         containers.refuseForeign(tag);
         Optional<LabHost> there = Optional.empty();
-        Optional<Marked> container = containers.of(tag);
+        Optional<LabeledObject> container = containers.of(tag);
         if (container.isPresent()) {
             there = Optional.of(facts(container.get().id()));
         }
@@ -147,13 +147,13 @@ public final class LabDriver implements Driver, Powered {
         }
         String id = there.isPresent()
                 ? revive(there.get(), site, tag, settings)
-                : new NewHost(docker, engine, images, capabilities, commons(site)).make(site, tag, settings);
+                : new LabHostCreator(docker, engine, images, capabilities, commons(site)).make(site, tag, settings);
         LabHost host = running(id, tag);
-        if (host.kernel() == Kernel.OWN) {
-            new KernelStart(docker, site).await(host, tag);
+        if (host.kernel() == LabKernel.OWN) {
+            new KernelBoot(docker, site).await(host, tag);
         }
         Found found = host.found(engine, loginKey(site));
-        if (host.kernel() == Kernel.OWN && found.endpoint().isPresent()) {
+        if (host.kernel() == LabKernel.OWN && found.endpoint().isPresent()) {
             // On a busy machine its system takes minutes to come up, where those in containers take a second.
             greeting.await(tag.name(), found.endpoint().get());
         }
@@ -162,8 +162,8 @@ public final class LabDriver implements Driver, Powered {
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Containers containers = containers(engine());
-        Optional<Marked> container = containers.of(tag);
+        LabContainers containers = containers(engine());
+        Optional<LabeledObject> container = containers.of(tag);
         if (container.isPresent()) {
             commons(site).leave(container.get().id());
         } else if (containers.noneOf(tag.owner())) {
@@ -180,7 +180,7 @@ public final class LabDriver implements Driver, Powered {
     public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
         switch (wanted) {
             case OFF, KILLED, SAVED -> {
-                Optional<Marked> container = containers(engine()).of(tag);
+                Optional<LabeledObject> container = containers(engine()).of(tag);
                 if (container.isPresent()) {
                     String id = container.get().id();
                     docker.need(wanted == Power.KILLED ? LabCommands.kill(id) : LabCommands.stop(id));
@@ -194,7 +194,7 @@ public final class LabDriver implements Driver, Powered {
     private String revive(LabHost host, Site site, HostTag tag, LabSettings settings)
             throws RemoteException, InterruptedException {
         if (commons(site).keyIsNew()) {
-            NewHost.authorize(docker, host.id(), commons(site).publicKey());
+            LabHostCreator.authorize(docker, host.id(), commons(site).publicKey());
         }
         if (host.status().equals("paused")) {
             docker.need(LabCommands.unpause(host.id()));
@@ -203,7 +203,7 @@ public final class LabDriver implements Driver, Powered {
         }
         if (facts(host.id()).offNetwork()) {
             commons(site).rejoin(tag, settings.subnet(), host.id());
-            if (host.kernel() == Kernel.OWN) {
+            if (host.kernel() == LabKernel.OWN) {
                 // Its kernel holds on to the interface that is gone.
                 docker.need(LabCommands.restart(host.id()));
             }
@@ -214,10 +214,10 @@ public final class LabDriver implements Driver, Powered {
     private LabHost running(String id, HostTag tag) throws RemoteException, InterruptedException {
         LabHost host = facts(id);
         if (!host.running()) {
-            Output lines = docker.run(LabCommands.lastLines(id));
+            CommandResult lines = docker.run(LabCommands.lastLines(id));
             throw new RemoteException(
                     "The container of host " + tag.name() + " is " + host.status()
-                            + " right after its start; its last lines: " + Docker.reason(lines),
+                            + " right after its start; its last lines: " + DockerCli.reason(lines),
                     false);
         }
         return host;
@@ -228,30 +228,30 @@ public final class LabDriver implements Driver, Powered {
     }
 
     /** Asked once: each docker command is a process. */
-    private Engine engine() throws RemoteException, InterruptedException {
+    private DockerEndpoint engine() throws RemoteException, InterruptedException {
         if (known.isEmpty()) {
-            known = Optional.of(Engine.of(docker));
+            known = Optional.of(DockerEndpoint.of(docker));
         }
         return known.orElseThrow();
     }
 
-    private Containers containers(Engine engine) throws RemoteException, InterruptedException {
+    private LabContainers containers(DockerEndpoint engine) throws RemoteException, InterruptedException {
         try {
-            return Containers.list(docker);
-        } catch (NotSetUp missing) {
+            return LabContainers.list(docker);
+        } catch (DriverUnavailableException missing) {
             throw missing;
         } catch (RemoteException failed) {
             if (engine.stopped()) {
-                throw new NotSetUp("No Docker Engine answers at " + engine.url() + ": " + failed.getMessage()
+                throw new DriverUnavailableException("No Docker Engine answers at " + engine.url() + ": " + failed.getMessage()
                         + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
             }
             throw failed;
         }
     }
 
-    private Commons commons(Site site) {
+    private SharedLabResources commons(Site site) {
         Place place = new Place(site.owner(), site.ownFolder());
-        return shared.computeIfAbsent(place, key -> new Commons(docker, site.owner(), loginKey(site)));
+        return shared.computeIfAbsent(place, key -> new SharedLabResources(docker, site.owner(), loginKey(site)));
     }
 
     private static LoginKey loginKey(Site site) {

@@ -46,8 +46,8 @@ record LabHost(Map<String, String> facts) {
         return status().equals("created") || status().equals("dead") || status().equals("removing");
     }
 
-    Kernel kernel() {
-        return Kernel.of(fact(LabCommands.KERNEL_VARIABLE));
+    LabKernel kernel() {
+        return LabKernel.of(fact(LabCommands.KERNEL_VARIABLE));
     }
 
     /** When its container was last started, as the engine tells it. */
@@ -60,7 +60,7 @@ record LabHost(Map<String, String> facts) {
         return running() && fact("address").isEmpty();
     }
 
-    Found found(Engine engine, LoginKey key) {
+    Found found(DockerEndpoint engine, LoginKey key) {
         String own = fact("address");
         boolean reachable = running()
                 && !own.isEmpty()
@@ -70,7 +70,7 @@ record LabHost(Map<String, String> facts) {
         return new Found(id(), reachable && key.exists(), endpoint, privately, settings());
     }
 
-    private Endpoint endpoint(Engine engine, LoginKey key) {
+    private Endpoint endpoint(DockerEndpoint engine, LoginKey key) {
         return new Endpoint(
                 engine.here() ? fact("address") : engine.host(),
                 engine.here() ? 22 : Integer.parseInt(fact("ssh-port")),
@@ -86,7 +86,7 @@ record LabHost(Map<String, String> facts) {
             settings.put("with_engine", Values.bool(fact("with-engine").equals("true")));
         }
         settings.put("kernel", Values.text(kernel().word()));
-        if (kernel() == Kernel.OWN) {
+        if (kernel() == LabKernel.OWN) {
             sizes().forEach((setting, variable) -> {
                 if (!fact(variable).isEmpty()) {
                     settings.put(setting, new Numeric(new BigDecimal(fact(variable))));

@@ -29,7 +29,7 @@ import java.util.Optional;
 record LabSettings(
         String system,
         Optional<Boolean> withEngine,
-        Kernel kernel,
+        LabKernel kernel,
         Optional<String> from,
         Optional<Long> memory,
         Optional<BigDecimal> cpus,
@@ -57,8 +57,8 @@ record LabSettings(
                     .replacing(),
             Attribute.defaulted(
                             "kernel",
-                            new Type.OneOf(Kernel.words()),
-                            Values.text(Kernel.SHARED.word()),
+                            new Type.OneOf(LabKernel.words()),
+                            Values.text(LabKernel.SHARED.word()),
                             "Whether the host shares this machine's kernel, or boots its own (user-mode Linux).")
                     .replacing(),
             Attribute.optional("memory", new Type.Size(), "Memory limit. Default with its own kernel: 512m.")
@@ -88,7 +88,7 @@ record LabSettings(
         return new LabSettings(
                 Values.textOf(settings, "system").orElse(BOOKWORM),
                 Values.boolOf(settings, "with_engine"),
-                Kernel.of(Values.textOf(settings, "kernel").orElse("")),
+                LabKernel.of(Values.textOf(settings, "kernel").orElse("")),
                 Values.textOf(settings, "from"),
                 Values.longOf(settings, "memory"),
                 settings.get("cpus") instanceof Numeric cpus ? Optional.of(cpus.number()) : Optional.empty(),
@@ -105,7 +105,7 @@ record LabSettings(
 
     static List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
-        if (Kernel.of(Values.textOf(settings, "kernel").orElse("")) == Kernel.OWN) {
+        if (LabKernel.of(Values.textOf(settings, "kernel").orElse("")) == LabKernel.OWN) {
             if (Values.textOf(settings, "system")
                     .filter(system -> !system.equals(TRIXIE))
                     .isPresent()) {

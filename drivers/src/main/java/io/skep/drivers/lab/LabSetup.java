@@ -1,10 +1,10 @@
 package io.skep.drivers.lab;
 
-import io.skep.drivers.Installation;
 import io.skep.drivers.LocalSetup;
+import io.skep.drivers.support.Installation;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,10 +40,10 @@ enum LabSetup implements LocalSetup {
                 .orElseThrow(() -> new UserError("Only an installed skep can do this: " + description + "."));
         List<String> command = List.of("sh", script.toString(), argument);
         try {
-            Output output =
+            CommandResult output =
                     new LocalProcess(command, Optional.empty(), Optional.empty(), LIMIT, _ -> {}, progress).run();
             if (!output.ok()) {
-                throw new UserError("The lab could not be set up on this machine: " + Docker.reason(output));
+                throw new UserError("The lab could not be set up on this machine: " + DockerCli.reason(output));
             }
         } catch (IOException failed) {
             throw new UserError("Cannot run " + script + ": " + failed.getMessage(), failed);

@@ -1,14 +1,14 @@
 package io.skep.drivers.machine;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.MarkedFolder;
-import io.skep.drivers.NotSetUp;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
@@ -25,28 +25,28 @@ import java.util.concurrent.ConcurrentHashMap;
  * Hosts are machines that a plugin of Docker Machine makes. Only the plugin's own record leads back to a machine, so it is written down before
  * the machine is made, and again each time it grows.
  */
-public final class MachineDriver implements Driver, Powered {
+public final class MachineDriver implements Driver, PowerControl {
 
     private final Plugins plugins;
-    private final HostKeys keys;
+    private final HostKeyScanner keys;
     private final Map<String, String> environment;
-    private final MachineFolders folders;
+    private final MachineDirectories folders;
     private final Map<String, List<PluginFlag>> flags = new ConcurrentHashMap<>();
 
     /** The driver with the plugins on the PATH; what they know of machines is kept in {@code ~/.local/share/skep/machine}. */
     public MachineDriver() {
         this(
                 new PluginPrograms(System.getenv().getOrDefault("PATH", "")),
-                HostKeys.REAL,
+                HostKeyScanner.REAL,
                 System.getenv(),
                 LocalPaths.home().resolve(".local/share/skep/machine"));
     }
 
-    MachineDriver(Plugins plugins, HostKeys keys, Map<String, String> environment, Path store) {
+    MachineDriver(Plugins plugins, HostKeyScanner keys, Map<String, String> environment, Path store) {
         this.plugins = plugins;
         this.keys = keys;
         this.environment = environment;
-        this.folders = new MachineFolders(store);
+        this.folders = new MachineDirectories(store);
     }
 
     @Override
@@ -88,20 +88,20 @@ public final class MachineDriver implements Driver, Powered {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<MarkedFolder> folder = folders.find(tag);
+        Optional<MachineDirectory> folder = folders.find(tag);
         return folder.isEmpty()
                 ? Optional.empty()
                 : Optional.of(machine(site, folder.get()).found());
     }
 
-    private Machine machine(Site site, MarkedFolder folder) {
-        return new Machine(plugins, keys, site, folder);
+    private PluginManagedMachine machine(Site site, MachineDirectory folder) {
+        return new PluginManagedMachine(plugins, keys, site, folder);
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (MarkedFolder folder : folders.all()) {
+        for (MachineDirectory folder : folders.all()) {
             HostTag tag = folder.tag().orElseThrow();
             if (tag.owner().topology().equals(site.owner().topology())) {
                 ours.add(new Tagged(tag, machine(site, folder).listed()));
@@ -112,8 +112,8 @@ public final class MachineDriver implements Driver, Powered {
 
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<MarkedFolder> there = known(tag);
-        if (there.isPresent() && MachineMarks.made(there.get())) {
+        Optional<MachineDirectory> there = known(tag);
+        if (there.isPresent() && MachineMetadata.made(there.get())) {
             return machine(site, there.get()).up();
         }
         if (there.isPresent()) {
@@ -127,14 +127,14 @@ public final class MachineDriver implements Driver, Powered {
             throw new UserError(String.join(" ", problems));
         }
         Entries options = settings.sent(flags(plugin), environment);
-        return machine(site, new NewMachine(plugins, folders, plugin, options).make(site, tag))
+        return machine(site, new PluginMachineCreator(plugins, folders, plugin, options).make(site, tag))
                 .up();
     }
 
     @Override
     public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        MarkedFolder folder = folders.find(tag)
-                .filter(MachineMarks::made)
+        MachineDirectory folder = folders.find(tag)
+                .filter(MachineMetadata::made)
                 .orElseThrow(() -> new RemoteException(
                         "The machine of host " + tag.name() + " was never finished; skep apply makes it anew", false));
         switch (wanted) {
@@ -143,10 +143,10 @@ public final class MachineDriver implements Driver, Powered {
         }
     }
 
-    private Optional<MarkedFolder> known(HostTag tag) {
+    private Optional<MachineDirectory> known(HostTag tag) {
         try {
             return folders.find(tag);
-        } catch (NotSetUp neverMadeHere) {
+        } catch (DriverUnavailableException neverMadeHere) {
             return Optional.empty();
         }
     }
@@ -154,7 +154,7 @@ public final class MachineDriver implements Driver, Powered {
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         try {
-            Optional<MarkedFolder> folder = folders.find(tag);
+            Optional<MachineDirectory> folder = folders.find(tag);
             if (folder.isPresent()) {
                 machine(site, folder.get()).remove();
             }

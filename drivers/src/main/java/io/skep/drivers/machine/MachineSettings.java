@@ -5,8 +5,8 @@ import static io.skep.plans.schema.Attribute.required;
 
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.value.Opaque;
-import io.skep.plans.text.value.Spelling;
+import io.skep.plans.text.value.NameSuggester;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -57,12 +57,12 @@ record MachineSettings(Entries written) {
             Optional<PluginFlag> flag =
                     flags.stream().filter(each -> each.name().equals(name)).findFirst();
             if (flag.isEmpty()) {
-                String hint = Spelling.hint(
+                String hint = NameSuggester.hint(
                                 name, flags.stream().map(PluginFlag::name).toList())
                         .map(words -> " " + words)
                         .orElse("");
                 problems.add("The plugin " + plugin().orElse("") + " has no option \"" + name + "\"." + hint);
-            } else if (!Opaque.hasLater(value)
+            } else if (!OpaqueValues.hasLater(value)
                     && flag.get().read(Values.revealed(value)).isEmpty()) {
                 problems.add(
                         "The option \"" + name + "\" is " + flag.get().kind().words() + ".");

@@ -1,6 +1,6 @@
 package io.skep.drivers.machine;
 
-import io.skep.drivers.machine.gob.Named;
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Entries;
@@ -47,7 +47,7 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
 
     /** Reads what a plugin says of one of its flags; empty for a kind that Docker Machine does not know either. */
     static Optional<PluginFlag> of(Value sent) {
-        Named named = Named.of(sent);
+        GobInterfaceValue named = GobInterfaceValue.of(sent);
         Entries fields = (Entries) named.value();
         return kind(named.type())
                 .map(kind -> new PluginFlag(
@@ -133,6 +133,6 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
 
     /** A value of this flag as it is sent. */
     public Value sent(Value value) {
-        return new Named(kind.type, value).toEntries();
+        return new GobInterfaceValue(kind.type, value).toEntries();
     }
 }

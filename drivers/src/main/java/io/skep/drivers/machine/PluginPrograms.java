@@ -73,7 +73,7 @@ record PluginPrograms(String path) implements Plugins {
                                 + "; install it",
                         false));
         try {
-            Said said = Said.nothing();
+            PluginOutput said = PluginOutput.nothing();
             // A first Ctrl-C lets running steps finish, and it reaches every process in front of the terminal; Go keeps
             // an ignored signal ignored.
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; exec \"$0\"", program.toString())
@@ -94,7 +94,7 @@ record PluginPrograms(String path) implements Plugins {
         }
     }
 
-    private static String address(Process process, Said said) throws IOException, InterruptedException {
+    private static String address(Process process, PluginOutput said) throws IOException, InterruptedException {
         long end = System.nanoTime() + START.toNanos();
         while (System.nanoTime() < end) {
             boolean alive = process.isAlive();
@@ -115,6 +115,6 @@ record PluginPrograms(String path) implements Plugins {
 
     @Override
     public Optional<String> ended(Entries process) throws InterruptedException {
-        return LeftPlugin.of(process).end();
+        return PluginProcessRecord.of(process).end();
     }
 }

@@ -1,8 +1,8 @@
 package io.skep.drivers.machine;
 
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.drivers.machine.gob.GobReader;
 import io.skep.drivers.machine.gob.GobWriter;
-import io.skep.drivers.machine.gob.Named;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -81,22 +81,22 @@ final class RpcConnection implements Closeable {
     }
 
     /** Calls a method without an argument. */
-    Value call(String method) throws IOException, Refused {
+    Value call(String method) throws IOException, PluginException {
         return call(method, nothing, Entries.NONE);
     }
 
     /** Calls a method with bytes, which are text. */
-    Value call(String method, String bytes) throws IOException, Refused {
+    Value call(String method, String bytes) throws IOException, PluginException {
         return call(method, GobWriter.BYTES, Values.text(bytes));
     }
 
-    /** Calls a method with options of a machine, each {@link Named} by its type. */
-    Value call(String method, Entries values) throws IOException, Refused {
-        Named flags = new Named("*rpcdriver.RPCFlags", Entries.NONE.with("Values", values));
+    /** Calls a method with options of a machine, each {@link GobInterfaceValue} by its type. */
+    Value call(String method, Entries values) throws IOException, PluginException {
+        GobInterfaceValue flags = new GobInterfaceValue("*rpcdriver.RPCFlags", Entries.NONE.with("Values", values));
         return call(method, GobWriter.ANYTHING, flags.toEntries());
     }
 
-    private synchronized Value call(String method, int type, Value argument) throws IOException, Refused {
+    private synchronized Value call(String method, int type, Value argument) throws IOException, PluginException {
         calls++;
         requests.write(request, Entries.of(Map.of("ServiceMethod", Values.text(method), "Seq", Values.number(calls))));
         requests.write(type, argument);
@@ -104,7 +104,7 @@ final class RpcConnection implements Closeable {
         Value body = answers.read();
         String error = Values.textOf(answer, "Error").orElse("");
         if (!error.isEmpty()) {
-            throw new Refused(error);
+            throw new PluginException(error);
         }
         return body;
     }

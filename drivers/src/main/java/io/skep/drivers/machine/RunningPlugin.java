@@ -23,11 +23,11 @@ final class RunningPlugin implements Plugin {
     private final String name;
     private final Process process;
     private final String address;
-    private final Said said;
+    private final PluginOutput said;
     private final RpcConnection work;
-    private final Pulse pulse;
+    private final PluginHeartbeat pulse;
 
-    RunningPlugin(String name, Process process, String address, Said said, Consumer<String> lines) throws IOException {
+    RunningPlugin(String name, Process process, String address, PluginOutput said, Consumer<String> lines) throws IOException {
         this.name = name;
         this.process = process;
         this.address = address;
@@ -38,10 +38,10 @@ final class RunningPlugin implements Plugin {
             if (!version.equals(VERSION)) {
                 throw new IOException("it speaks version " + text(version) + " of Docker Machine's protocol, not 1");
             }
-        } catch (Refused refused) {
+        } catch (PluginException refused) {
             throw new IOException(refused.words(), refused);
         }
-        this.pulse = new Pulse(name, RpcConnection.to(address), said, lines);
+        this.pulse = new PluginHeartbeat(name, RpcConnection.to(address), said, lines);
     }
 
     /** A string or number that was answered; empty for the zero that Go leaves out. */
@@ -54,13 +54,13 @@ final class RunningPlugin implements Plugin {
     }
 
     private interface Call {
-        Value answer() throws IOException, Refused;
+        Value answer() throws IOException, PluginException;
     }
 
     private Value ask(Call call) throws RemoteException {
         try {
             return call.answer();
-        } catch (Refused refused) {
+        } catch (PluginException refused) {
             // What follows the first line is a trace of calls.
             String words = refused.words().lines().findFirst().orElse("");
             throw new RemoteException("The plugin " + name + " says: " + words, false, refused);
@@ -161,7 +161,7 @@ final class RunningPlugin implements Plugin {
 
     @Override
     public Entries process() {
-        return new LeftPlugin(process.pid(), LeftPlugin.startOf(process.toHandle()), address).toEntries();
+        return new PluginProcessRecord(process.pid(), PluginProcessRecord.startOf(process.toHandle()), address).toEntries();
     }
 
     @Override
@@ -169,7 +169,7 @@ final class RunningPlugin implements Plugin {
         pulse.close();
         try (work) {
             work.call(SERVICE + "Close");
-        } catch (IOException | Refused ended) {
+        } catch (IOException | PluginException ended) {
             // It ends before it answers.
         }
         try {

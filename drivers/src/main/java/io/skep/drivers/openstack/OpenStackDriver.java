@@ -1,15 +1,15 @@
 package io.skep.drivers.openstack;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.NotSetUp;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.machine.Plugin.Power;
+import io.skep.drivers.support.Web;
+import io.skep.drivers.support.Wire;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Hosts are servers of an OpenStack cloud. */
-public final class OpenStackDriver implements Driver, Powered {
+public final class OpenStackDriver implements Driver, PowerControl {
 
     private record Place(String keystone, Optional<String> region) {
         /** Fit for a file. */
@@ -86,7 +86,7 @@ public final class OpenStackDriver implements Driver, Powered {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         if (identity().variable("OS_AUTH_URL").isEmpty()) {
-            throw new NotSetUp("The environment has no OS_AUTH_URL.");
+            throw new DriverUnavailableException("The environment has no OS_AUTH_URL.");
         }
         return hosts(site).ours(site);
     }
@@ -111,12 +111,12 @@ public final class OpenStackDriver implements Driver, Powered {
     }
 
     /** Read when a cloud is asked, and not before: most runs ask none. */
-    private Identity identity() {
-        return new Identity(new CloudsFile(environment).variables());
+    private KeystoneCredentials identity() {
+        return new KeystoneCredentials(new CloudsFile(environment).variables());
     }
 
     private OpenStackHosts hosts(Site site) {
-        Identity identity = identity();
+        KeystoneCredentials identity = identity();
         OpenStackSettings settings = new OpenStackSettings(site.settings());
         Place place = new Place(
                 settings.text("auth_url").orElseGet(() -> identity.needed("OS_AUTH_URL")),
@@ -124,7 +124,7 @@ public final class OpenStackDriver implements Driver, Powered {
         return clouds.computeIfAbsent(
                 place,
                 key -> new OpenStackHosts(
-                        new Cloud(
+                        new OpenStackClient(
                                 key.keystone(), identity, key.region(), trusting.apply(identity.variable("OS_CACERT"))),
                         patience,
                         key.keyName()));

@@ -1,16 +1,16 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.Ensured;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.support.IdempotentCreate;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,23 +25,23 @@ import tools.jackson.databind.JsonNode;
  */
 final class OpenStackHosts {
 
-    private final Cloud cloud;
+    private final OpenStackClient cloud;
     private final String keyName;
-    private final Servers servers;
-    private final Ports ports;
-    private final Groups groups;
+    private final NovaServers servers;
+    private final NeutronPorts ports;
+    private final NeutronSecurityGroups groups;
 
     /** @param keyName of the key with which one logs in to these hosts; another cloud has another, as the last host takes it along */
-    OpenStackHosts(Cloud cloud, Patience patience, String keyName) {
+    OpenStackHosts(OpenStackClient cloud, Patience patience, String keyName) {
         this.cloud = cloud;
         this.keyName = keyName;
-        this.servers = new Servers(cloud, patience);
-        this.ports = new Ports(cloud);
-        this.groups = new Groups(cloud);
+        this.servers = new NovaServers(cloud, patience);
+        this.ports = new NeutronPorts(cloud);
+        this.groups = new NeutronSecurityGroups(cloud);
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Server> server = servers.of(tag);
+        Optional<NovaServer> server = servers.of(tag);
         if (server.isEmpty()) {
             servers.refuseForeign(tag);
             return Optional.empty();
@@ -54,7 +54,7 @@ final class OpenStackHosts {
             return Optional.of("its floating address");
         }
         if (ports.of(tag).isPresent()) {
-            return Optional.of("its port " + Marks.nameOf(tag));
+            return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
         }
         boolean alone =
                 groups.of(tag.owner()).isPresent() && servers.of(tag.owner()).isEmpty();
@@ -63,7 +63,7 @@ final class OpenStackHosts {
 
     List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (Server server : servers.ofTopology(site.owner().topology())) {
+        for (NovaServer server : servers.ofTopology(site.owner().topology())) {
             Optional<HostTag> tag = server.marks().hostTag();
             if (tag.isPresent()) {
                 ours.add(new Tagged(tag.get(), found(site, tag.get(), server)));
@@ -74,12 +74,12 @@ final class OpenStackHosts {
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         servers.refuseForeign(tag);
-        NewServer wanted = new NewServer(new Choices(cloud), new OpenStackSettings(site.settings()));
-        Server server;
+        ServerRequest wanted = new ServerRequest(new ResourceLookup(cloud), new OpenStackSettings(site.settings()));
+        NovaServer server;
         try {
             server = running(site, tag, wanted);
-        } catch (Lacking lacking) {
-            throw new OutOfRoom(wanted.shortage(lacking));
+        } catch (OpenStackCapacityException lacking) {
+            throw new CapacityException(wanted.shortage(lacking));
         }
         servers.mark(server, wanted.metadata(tag).metadata());
         open(tag.owner());
@@ -87,9 +87,9 @@ final class OpenStackHosts {
     }
 
     /** The host's server, made or started now where it does not run. */
-    private Server running(Site site, HostTag tag, NewServer wanted) throws RemoteException, InterruptedException {
-        Optional<Server> there = servers.of(tag);
-        if (there.filter(Server::stillborn).isPresent()) {
+    private NovaServer running(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
+        Optional<NovaServer> there = servers.of(tag);
+        if (there.filter(NovaServer::stillborn).isPresent()) {
             servers.delete(tag, there.get().id());
             there = Optional.empty();
         }
@@ -102,8 +102,8 @@ final class OpenStackHosts {
         String port = connect(site, tag, wanted);
         String id = there.isPresent()
                 ? there.get().id()
-                : Ensured.by(
-                        () -> servers.of(tag).map(Server::id),
+                : IdempotentCreate.by(
+                        () -> servers.of(tag).map(NovaServer::id),
                         () -> servers.create(wanted.asked(tag, port, key(site).ensure())));
         if (there.isPresent()) {
             servers.start(there.get());
@@ -112,7 +112,7 @@ final class OpenStackHosts {
     }
 
     void start(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Server> server = servers.of(tag);
+        Optional<NovaServer> server = servers.of(tag);
         if (server.isPresent()) {
             servers.start(server.get());
             servers.untilRunning(tag, server.get().id());
@@ -120,14 +120,14 @@ final class OpenStackHosts {
     }
 
     void stop(HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Server> server = servers.of(tag).filter(Server::runs);
+        Optional<NovaServer> server = servers.of(tag).filter(NovaServer::runs);
         if (server.isPresent()) {
             servers.stop(tag, server.get().id());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Server> server = servers.of(tag);
+        Optional<NovaServer> server = servers.of(tag);
         ports.removeFloating(tag);
         if (server.isPresent()) {
             servers.delete(tag, server.get().id());
@@ -143,8 +143,8 @@ final class OpenStackHosts {
     }
 
     /** Gives a host its port, and a floating address where it is to have one. */
-    private String connect(Site site, HostTag tag, NewServer wanted) throws RemoteException, InterruptedException {
-        Choices choices = wanted.choices();
+    private String connect(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
+        ResourceLookup choices = wanted.choices();
         OpenStackSettings settings = wanted.settings();
         List<String> memberOf = new ArrayList<>();
         for (String written : settings.groups()) {
@@ -167,14 +167,14 @@ final class OpenStackHosts {
 
     /** Lets in what the settings of all hosts together open: they share one group, as few groups are granted to a project. */
     private synchronized void open(Ownership owner) throws RemoteException, InterruptedException {
-        Set<Opening> wanted = new HashSet<>();
-        for (Server server : servers.of(owner)) {
-            wanted.addAll(Opening.read(server.marks().text(Marks.OPENINGS)));
+        Set<OpenPorts> wanted = new HashSet<>();
+        for (NovaServer server : servers.of(owner)) {
+            wanted.addAll(OpenPorts.read(server.marks().text(OpenStackMetadata.OPENINGS)));
         }
         groups.allow(owner, wanted);
     }
 
-    private Found found(Site site, HostTag tag, Server server) throws RemoteException, InterruptedException {
+    private Found found(Site site, HostTag tag, NovaServer server) throws RemoteException, InterruptedException {
         Optional<String> fixed = server.fixedAddress();
         boolean floats = server.setting("floating_pool").isPresent();
         Optional<String> reached = floats ? floatingAddress(tag) : fixed;

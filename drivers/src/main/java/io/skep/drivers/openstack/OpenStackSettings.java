@@ -50,10 +50,10 @@ record OpenStackSettings(Entries written) {
     }
 
     /** What the world may do with this host. */
-    Set<Opening> openings() {
-        Set<Opening> openings = new LinkedHashSet<>();
-        Values.textsOf(written, "ssh_from").forEach(from -> openings.add(new Opening("tcp", 22, 22, from)));
-        Values.textsOf(written, "open_ports").forEach(port -> openings.add(Opening.toEverybody(port)));
+    Set<OpenPorts> openings() {
+        Set<OpenPorts> openings = new LinkedHashSet<>();
+        Values.textsOf(written, "ssh_from").forEach(from -> openings.add(new OpenPorts("tcp", 22, 22, from)));
+        Values.textsOf(written, "open_ports").forEach(port -> openings.add(OpenPorts.toEverybody(port)));
         return openings;
     }
 
@@ -104,7 +104,7 @@ record OpenStackSettings(Entries written) {
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
-            if (!Opening.PORTS.matcher(port).matches()) {
+            if (!OpenPorts.PORTS.matcher(port).matches()) {
                 problems.add("open_ports: \"" + port
                         + "\" is no port; one looks like \"443\", \"53/udp\" or \"8000-8010\".");
             }

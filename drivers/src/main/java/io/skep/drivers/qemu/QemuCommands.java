@@ -1,6 +1,6 @@
 package io.skep.drivers.qemu;
 
-import io.skep.drivers.Seed;
+import io.skep.drivers.vm.NoCloudSeed;
 import io.skep.plans.apply.Ownership;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class QemuCommands {
      * Starts the machine and returns once it runs by itself. It uses the processor's support for machines where it may, and imitates the
      * processor otherwise.
      */
-    static QemuCommand start(HostFolder folder, QemuSettings settings, Seed.Lan lan, int sshPort, Ownership owner) {
+    static QemuCommand start(QemuDirectory folder, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
         List<String> words = new ArrayList<>(List.of("qemu-system-x86_64", "-name", folder.name(), "-machine", "q35"));
         if (settings.kvm()) {
             words.addAll(List.of("-accel", "kvm"));

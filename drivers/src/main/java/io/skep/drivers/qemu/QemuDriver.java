@@ -1,17 +1,17 @@
 package io.skep.drivers.qemu;
 
-import io.skep.drivers.CloudImage;
-import io.skep.drivers.CloudMachine;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LocalMutex;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.OneAtATime;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
-import io.skep.drivers.SshGreeting;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.machine.Plugin.Power;
+import io.skep.drivers.vm.CloudImage;
+import io.skep.drivers.vm.SshReadiness;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
 import io.skep.plans.remote.RemoteException;
@@ -25,27 +25,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Hosts are virtual machines of QEMU on this machine, started from a cloud image; each has a folder of its own. */
-public final class QemuDriver implements Driver, Powered {
+public final class QemuDriver implements Driver, PowerControl {
 
     private final Qemu qemu;
-    private final SshGreeting greeting;
+    private final SshReadiness greeting;
     private final Path cache;
-    private final HostFolders folders;
+    private final QemuDirectories folders;
 
     /** The driver on this machine's QEMU, with machines in {@code ~/.local/share/skep/qemu}. */
     public QemuDriver() {
         this(
                 new QemuProcess(),
-                SshGreeting.REAL,
+                SshReadiness.REAL,
                 CloudImage.cache(),
                 LocalPaths.home().resolve(".local/share/skep/qemu"));
     }
 
-    QemuDriver(Qemu qemu, SshGreeting greeting, Path cache, Path home) {
+    QemuDriver(Qemu qemu, SshReadiness greeting, Path cache, Path home) {
         this.qemu = qemu;
         this.greeting = greeting;
         this.cache = cache;
-        this.folders = new HostFolders(home);
+        this.folders = new QemuDirectories(home);
     }
 
     @Override
@@ -65,7 +65,7 @@ public final class QemuDriver implements Driver, Powered {
 
     @Override
     public List<String> problems(Entries settings) {
-        return CloudMachine.problems(settings);
+        return VmSettings.problems(settings);
     }
 
     @Override
@@ -75,19 +75,19 @@ public final class QemuDriver implements Driver, Powered {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<HostFolder> folder = folders.find(tag);
+        Optional<QemuDirectory> folder = folders.find(tag);
         return folder.isEmpty() ? Optional.empty() : Optional.of(found(folder.get(), site));
     }
 
-    private Found found(HostFolder folder, Site site) throws RemoteException, InterruptedException {
-        Machine machine = new Machine(qemu, folders, site);
+    private Found found(QemuDirectory folder, Site site) throws RemoteException, InterruptedException {
+        QemuMachine machine = new QemuMachine(qemu, folders, site);
         return folder.found(machine.runs(folder) && !machine.isPaused(folder), loginKey(site));
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (HostFolder folder : folders.all()) {
+        for (QemuDirectory folder : folders.all()) {
             HostTag tag = folder.tag().orElseThrow();
             if (tag.owner().topology().equals(site.owner().topology())) {
                 ours.add(new Tagged(tag, found(folder, site)));
@@ -99,14 +99,14 @@ public final class QemuDriver implements Driver, Powered {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         QemuSettings settings = QemuSettings.of(site.settings());
-        Machine machine = new Machine(qemu, folders, site);
-        boolean whole = folders.find(tag).filter(HostFolder::whole).isPresent();
+        QemuMachine machine = new QemuMachine(qemu, folders, site);
+        boolean whole = folders.find(tag).filter(QemuDirectory::whole).isPresent();
         Optional<Path> image = whole
                 ? Optional.empty()
                 : Optional.of(settings.machine().image().file(site, cache.resolve("images")));
         alone(() -> {
             if (image.isPresent()) {
-                Optional<HostFolder> half = folders.find(tag);
+                Optional<QemuDirectory> half = folders.find(tag);
                 if (half.isPresent()) {
                     machine.remove(half.get());
                 }
@@ -115,7 +115,7 @@ public final class QemuDriver implements Driver, Powered {
             machine.bringUp(tag, settings);
             return true;
         });
-        HostFolder folder = folders.find(tag).orElseThrow();
+        QemuDirectory folder = folders.find(tag).orElseThrow();
         Found host = found(folder, site);
         greeting.await(
                 tag.name(),
@@ -135,8 +135,8 @@ public final class QemuDriver implements Driver, Powered {
 
     @Override
     public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        Machine machine = new Machine(qemu, folders, site);
-        Optional<HostFolder> folder = folders.find(tag);
+        QemuMachine machine = new QemuMachine(qemu, folders, site);
+        Optional<QemuDirectory> folder = folders.find(tag);
         if (folder.isEmpty()) {
             return;
         }
@@ -153,23 +153,23 @@ public final class QemuDriver implements Driver, Powered {
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         alone(() -> {
-            Optional<HostFolder> ours = folders.all().stream()
+            Optional<QemuDirectory> ours = folders.all().stream()
                     .filter(folder -> folder.tag().equals(Optional.of(tag)))
                     .findFirst();
             if (ours.isPresent()) {
                 if (folders.of(tag.owner()).size() == 1) {
                     loginKey(site).remove();
                 }
-                new Machine(qemu, folders, site).remove(ours.get());
+                new QemuMachine(qemu, folders, site).remove(ours.get());
             }
             return true;
         });
     }
 
     /** Ports and addresses must not be given twice. */
-    private void alone(OneAtATime.Work<Boolean> work) throws RemoteException, InterruptedException {
+    private void alone(LocalMutex.Work<Boolean> work) throws RemoteException, InterruptedException {
         try {
-            OneAtATime.in(cache.resolve("qemu.lock"), work);
+            LocalMutex.in(cache.resolve("qemu.lock"), work);
         } catch (IOException failed) {
             throw new RemoteException("cannot lock " + cache + ": " + failed.getMessage(), false, failed);
         }

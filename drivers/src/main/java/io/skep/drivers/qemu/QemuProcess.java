@@ -2,7 +2,7 @@ package io.skep.drivers.qemu;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.Optional;
 final class QemuProcess implements Qemu {
 
     @Override
-    public Output run(QemuCommand command) throws InterruptedException {
+    public CommandResult run(QemuCommand command) throws InterruptedException {
         try {
             return LocalProcess.quiet(command.words(), Duration.ofMinutes(2)).run();
         } catch (IOException missing) {

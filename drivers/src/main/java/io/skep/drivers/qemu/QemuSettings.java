@@ -1,6 +1,6 @@
 package io.skep.drivers.qemu;
 
-import io.skep.drivers.CloudMachine;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param bridge of this machine that joins hosts and machine; empty: hosts are among themselves
  * @param kvm whether the processor's support for machines may be used
  */
-record QemuSettings(CloudMachine machine, Optional<String> bridge, boolean kvm) {
+record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
 
     private static final String KVM = "kvm";
 
@@ -33,10 +33,10 @@ record QemuSettings(CloudMachine machine, Optional<String> bridge, boolean kvm) 
                             new Type.Bool(),
                             Values.bool(true),
                             "Whether to use KVM if it is available; false makes QEMU emulate the CPU."))
-            .withAttributes(CloudMachine.attributes());
+            .withAttributes(VmSettings.attributes());
 
     static QemuSettings of(Entries settings) {
-        return new QemuSettings(CloudMachine.of(settings), Values.textOf(settings, "bridge"), usesKvm(settings));
+        return new QemuSettings(VmSettings.of(settings), Values.textOf(settings, "bridge"), usesKvm(settings));
     }
 
     /** Whether machines with these settings run alike: what is in {@link #FROM_START} is the same. */

@@ -1,11 +1,11 @@
 package io.skep.drivers.rules;
 
-import io.skep.drivers.HostType;
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.drivers.host.HostType;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -24,7 +24,7 @@ public final class DistinctHosts implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         List<Diagnostic> problems = new ArrayList<>();
         Map<String, Address> names = new HashMap<>();
         Map<String, Address> places = new HashMap<>();

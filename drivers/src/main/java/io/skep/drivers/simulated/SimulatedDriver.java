@@ -5,18 +5,18 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationText;
+import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * Makes hosts in the simulated world of skep's own folder. Their endpoints lead to that world and nowhere else: no SSH
  * server has such a host key.
  */
-public final class SimulatedDriver implements Driver, Powered {
+public final class SimulatedDriver implements Driver, PowerControl {
 
     /** What a simulated host's key begins with; its machine's number follows. */
     public static final String HOST_KEY = "simulated ";
@@ -82,14 +82,14 @@ public final class SimulatedDriver implements Driver, Powered {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Machine> machine = Machines.at(site.ownFolder()).named(tag);
+        Optional<SimulatedMachine> machine = SimulatedMachines.at(site.ownFolder()).named(tag);
         machine.ifPresent(each -> checkOurs(each, tag));
         return machine.map(each -> found(site, each));
     }
 
     @Override
     public List<Tagged> ours(Site site) {
-        return Machines.openAt(site.ownFolder()).stream()
+        return SimulatedMachines.openAt(site.ownFolder()).stream()
                 .flatMap(world -> world.all().stream())
                 .filter(machine ->
                         machine.tag().owner().topology().equals(site.owner().topology()))
@@ -101,17 +101,17 @@ public final class SimulatedDriver implements Driver, Powered {
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
         // A machine of an earlier release stays without a key: its team has never had to share one.
-        boolean keyless = existing.isPresent() && Machines.at(site.ownFolder()).needsNoKey(tag);
+        boolean keyless = existing.isPresent() && SimulatedMachines.at(site.ownFolder()).needsNoKey(tag);
         String faults = faults(Values.entriesOf(site.settings(), "faults"));
         return found(
                 site,
-                Machines.at(site.ownFolder())
+                SimulatedMachines.at(site.ownFolder())
                         .make(
                                 tag,
                                 Values.textOf(site.settings(), "image").orElse(IMAGE),
                                 faults,
                                 Values.textOf(site.settings(), "boot")
-                                        .flatMap(DurationText::nanoseconds)
+                                        .flatMap(DurationSyntax::nanoseconds)
                                         .map(Duration::ofNanos)
                                         .orElse(Duration.ZERO),
                                 keyless ? "" : key(site).ensure()));
@@ -120,15 +120,15 @@ public final class SimulatedDriver implements Driver, Powered {
     /** What the setting {@code faults} says, as a machine keeps it. */
     public static String faults(Entries rates) {
         return rates.entries().entrySet().stream()
-                .map(each -> each.getKey() + "=" + ValueText.line(each.getValue()))
+                .map(each -> each.getKey() + "=" + ValuePrinter.line(each.getValue()))
                 .collect(Collectors.joining(","));
     }
 
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Optional<Machine> machine = Machines.at(site.ownFolder()).named(tag);
+        Optional<SimulatedMachine> machine = SimulatedMachines.at(site.ownFolder()).named(tag);
         if (machine.filter(each -> each.tag().equals(tag)).isPresent()) {
-            Machines.at(site.ownFolder()).remove(tag);
+            SimulatedMachines.at(site.ownFolder()).remove(tag);
         }
     }
 
@@ -139,10 +139,10 @@ public final class SimulatedDriver implements Driver, Powered {
 
     @Override
     public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        Machines.at(site.ownFolder()).power(tag, wanted);
+        SimulatedMachines.at(site.ownFolder()).power(tag, wanted);
     }
 
-    private static void checkOurs(Machine machine, HostTag tag) {
+    private static void checkOurs(SimulatedMachine machine, HostTag tag) {
         if (!machine.tag().equals(tag)) {
             throw new ForeignHost("There is a simulated machine for " + tag.name() + " already; it belongs to "
                     + machine.tag().address() + " of " + machine.tag().owner() + ". Rename one of them.");
@@ -153,7 +153,7 @@ public final class SimulatedDriver implements Driver, Powered {
         return new LoginKey(site, "simulated");
     }
 
-    private static Found found(Site site, Machine machine) {
+    private static Found found(Site site, SimulatedMachine machine) {
         Optional<Path> key = Optional.of(key(site).file().toAbsolutePath())
                 .filter(_ -> !machine.authorizedKey().isEmpty());
         Endpoint endpoint =

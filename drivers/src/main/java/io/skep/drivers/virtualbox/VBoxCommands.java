@@ -1,8 +1,8 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.CloudMachine;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Seed;
+import io.skep.drivers.vm.NoCloudSeed;
+import io.skep.drivers.vm.VmSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +56,7 @@ final class VBoxCommands {
     }
 
     /** Processors and memory, which may change while the machine does not run. */
-    static VBoxCommand resize(String id, CloudMachine size) {
+    static VBoxCommand resize(String id, VmSettings size) {
         return VBoxCommand.of(
                 "modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memory()));
     }
@@ -68,7 +68,7 @@ final class VBoxCommands {
      * @param console file that the serial port writes to
      */
     static VBoxCommand equip(
-            String id, VirtualBoxSettings settings, Seed.Lan lan, String network, int sshPort, Path console) {
+            String id, VirtualBoxSettings settings, NoCloudSeed.Lan lan, String network, int sshPort, Path console) {
         List<String> words = new ArrayList<>(List.of("modifyvm", id, "--rtc-use-utc", "on", "--graphicscontroller"));
         words.addAll(List.of("vmsvga", "--vram", "16", "--audio-enabled", "off"));
         words.addAll(List.of("--uart1", "0x3F8", "4", "--uart-mode1", "file", console.toString()));

@@ -1,8 +1,8 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.NotSetUp;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,8 +19,8 @@ record VBoxProcess(String program) implements VBoxManage {
 
     /** Even to look at a machine takes a session on it, so two calls at once, of any program, may refuse each other. */
     @Override
-    public Output run(VBoxCommand command) throws RemoteException, InterruptedException {
-        Output output = once(command);
+    public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
+        CommandResult output = once(command);
         for (int tries = 1; tries < TRIES && collided(command, output); tries++) {
             Thread.sleep(PAUSE);
             output = once(command);
@@ -29,7 +29,7 @@ record VBoxProcess(String program) implements VBoxManage {
     }
 
     /** Whether it failed for another call and did nothing. VBoxManage tells that in words only. */
-    private static boolean collided(VBoxCommand command, Output output) {
+    private static boolean collided(VBoxCommand command, CommandResult output) {
         String said = output.err();
         boolean reads = Set.of("list", "showvminfo", "getextradata")
                 .contains(command.words().getFirst());
@@ -38,13 +38,13 @@ record VBoxProcess(String program) implements VBoxManage {
                         || (reads && !said.contains("VBOX_E_OBJECT_NOT_FOUND")));
     }
 
-    private Output once(VBoxCommand command) throws RemoteException, InterruptedException {
+    private CommandResult once(VBoxCommand command) throws RemoteException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(program));
         words.addAll(command.words());
         try {
             return LocalProcess.quiet(words, command.limit()).run();
         } catch (IOException missing) {
-            throw new NotSetUp(
+            throw new DriverUnavailableException(
                     "VBoxManage cannot be started (" + missing.getMessage()
                             + "); install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
         }
@@ -53,7 +53,7 @@ record VBoxProcess(String program) implements VBoxManage {
     @Override
     public Optional<String> hindrance() throws RemoteException, InterruptedException {
         // Oracle's packages and Debian's both warn of it before whatever they are asked, each in words of its own.
-        Output said = run(VBoxCommands.version());
+        CommandResult said = run(VBoxCommands.version());
         if (!(said.out() + said.err()).contains("vboxdrv")) {
             return Optional.empty();
         }

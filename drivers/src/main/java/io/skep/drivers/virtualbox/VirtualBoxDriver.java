@@ -1,15 +1,15 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.CloudImage;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
+import io.skep.drivers.LocalMutex;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.OneAtATime;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
-import io.skep.drivers.SshGreeting;
 import io.skep.drivers.Tagged;
+import io.skep.drivers.vm.CloudImage;
+import io.skep.drivers.vm.SshReadiness;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
@@ -22,18 +22,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Hosts are virtual machines of VirtualBox on this machine, started from a cloud image. */
-public final class VirtualBoxDriver implements Driver, Powered {
+public final class VirtualBoxDriver implements Driver, PowerControl {
 
     private final VBoxManage box;
-    private final SshGreeting greeting;
+    private final SshReadiness greeting;
     private final Path cache;
 
     /** The driver on this machine's VirtualBox. */
     public VirtualBoxDriver() {
-        this(new VBoxProcess("VBoxManage"), SshGreeting.REAL, CloudImage.cache());
+        this(new VBoxProcess("VBoxManage"), SshReadiness.REAL, CloudImage.cache());
     }
 
-    VirtualBoxDriver(VBoxManage box, SshGreeting greeting, Path cache) {
+    VirtualBoxDriver(VBoxManage box, SshReadiness greeting, Path cache) {
         this.box = box;
         this.greeting = greeting;
         this.cache = cache;
@@ -66,13 +66,13 @@ public final class VirtualBoxDriver implements Driver, Powered {
 
     @Override
     public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        return Machines.list(box).of(tag).map(machine -> machine.found(loginKey(site)));
+        return VirtualMachines.list(box).of(tag).map(machine -> machine.found(loginKey(site)));
     }
 
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (VirtualMachine machine : Machines.list(box).ofTopology(site.owner().topology())) {
+        for (VirtualMachine machine : VirtualMachines.list(box).ofTopology(site.owner().topology())) {
             ours.add(new Tagged(machine.tag().orElseThrow(), machine.found(loginKey(site))));
         }
         return ours;
@@ -86,9 +86,9 @@ public final class VirtualBoxDriver implements Driver, Powered {
         });
         VirtualBoxSettings settings = VirtualBoxSettings.of(
                 VirtualBoxSettings.hostOnly(site.settings())
-                        ? alone(() -> HostOnly.ensure(box)).in(site.settings())
+                        ? alone(() -> HostOnlyNetwork.ensure(box)).in(site.settings())
                         : site.settings());
-        ImageDisk base = new ImageDisk(box, cache);
+        BaseDisk base = new BaseDisk(box, cache);
         if (!whole) {
             // What may take minutes is done while others may work; below, it is there.
             base.ensure(settings.machine().image(), site);
@@ -97,9 +97,9 @@ public final class VirtualBoxDriver implements Driver, Powered {
             if (!whole) {
                 make(site, tag, settings, base.ensure(settings.machine().image(), site));
             }
-            return new PowerSwitch(box, site).bringUp(tag, settings);
+            return new VmPower(box, site).bringUp(tag, settings);
         });
-        VirtualMachine machine = Machines.list(box).of(tag).orElseThrow();
+        VirtualMachine machine = VirtualMachines.list(box).of(tag).orElseThrow();
         Found host = machine.found(loginKey(site));
         greeting.await(
                 tag.name(),
@@ -112,16 +112,16 @@ public final class VirtualBoxDriver implements Driver, Powered {
     }
 
     private boolean isWhole(HostTag tag) throws RemoteException, InterruptedException {
-        return Machines.list(box).of(tag).filter(VirtualMachine::whole).isPresent();
+        return VirtualMachines.list(box).of(tag).filter(VirtualMachine::whole).isPresent();
     }
 
     private void make(Site site, HostTag tag, VirtualBoxSettings settings, Path base)
             throws RemoteException, InterruptedException {
-        Optional<VirtualMachine> half = Machines.list(box).of(tag);
+        Optional<VirtualMachine> half = VirtualMachines.list(box).of(tag);
         if (half.isPresent()) {
-            new Removal(box, site).remove(half.get());
+            new VmRemover(box, site).remove(half.get());
         }
-        new NewMachine(box, Machines.list(box), site).make(tag, settings, base);
+        new VmCreator(box, VirtualMachines.list(box), site).make(tag, settings, base);
     }
 
     @Override
@@ -131,8 +131,8 @@ public final class VirtualBoxDriver implements Driver, Powered {
 
     @Override
     public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
-        PowerSwitch power = new PowerSwitch(box, site);
-        Optional<VirtualMachine> machine = Machines.list(box).of(tag);
+        VmPower power = new VmPower(box, site);
+        Optional<VirtualMachine> machine = VirtualMachines.list(box).of(tag);
         if (machine.isEmpty()) {
             return;
         }
@@ -150,21 +150,21 @@ public final class VirtualBoxDriver implements Driver, Powered {
     @Override
     public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
         alone(() -> {
-            Machines machines = Machines.list(box);
+            VirtualMachines machines = VirtualMachines.list(box);
             if (machines.has(tag)) {
                 if (machines.isLast(tag)) {
                     loginKey(site).remove();
                 }
-                new Removal(box, site).remove(machines.of(tag).orElseThrow());
+                new VmRemover(box, site).remove(machines.of(tag).orElseThrow());
             }
             return true;
         });
     }
 
     /** VirtualBox refuses what comes while a disk is in use by another call, and ports and addresses must not be given twice. */
-    private <T> T alone(OneAtATime.Work<T> work) throws RemoteException, InterruptedException {
+    private <T> T alone(LocalMutex.Work<T> work) throws RemoteException, InterruptedException {
         try {
-            return OneAtATime.in(cache.resolve("virtualbox").resolve("lock"), work);
+            return LocalMutex.in(cache.resolve("virtualbox").resolve("lock"), work);
         } catch (IOException failed) {
             throw new RemoteException("cannot lock VirtualBox in " + cache + ": " + failed.getMessage(), false, failed);
         }

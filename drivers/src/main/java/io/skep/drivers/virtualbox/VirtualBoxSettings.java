@@ -1,6 +1,6 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.CloudMachine;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param adapter a host-only interface of this machine that joins hosts and machine; empty: hosts are among themselves
  * @param folders of this machine by where they are in the host
  */
-record VirtualBoxSettings(CloudMachine machine, Optional<String> adapter, SortedMap<String, String> folders) {
+record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMap<String, String> folders) {
     /** Docker Machine's flags, and the settings they stand for. */
     private static final String FLAGS = """
             cpu-count  cpus
@@ -42,16 +42,16 @@ record VirtualBoxSettings(CloudMachine machine, Optional<String> adapter, Sorted
                                     new Type.MapOf(new Type.Text(), false),
                                     "Shared directories: each path in the host maps to a directory on this machine.")
                             .replacing())
-            .withAttributes(CloudMachine.attributes())
+            .withAttributes(VmSettings.attributes())
             .withAliases("virtualbox-", FLAGS);
 
     static VirtualBoxSettings of(Entries settings) {
         return new VirtualBoxSettings(
-                CloudMachine.of(settings), Values.textOf(settings, "adapter"), Values.textMapOf(settings, "folders"));
+                VmSettings.of(settings), Values.textOf(settings, "adapter"), Values.textMapOf(settings, "folders"));
     }
 
     static List<String> problems(Entries settings) {
-        List<String> problems = new ArrayList<>(CloudMachine.problems(settings));
+        List<String> problems = new ArrayList<>(VmSettings.problems(settings));
         Values.textMapOf(settings, "folders").keySet().stream()
                 .filter(place -> !place.matches("/[A-Za-z0-9._/-]+"))
                 .forEach(place -> problems.add(

@@ -1,15 +1,15 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.CloudMachine;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.eval.function.JsonReading;
-import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -54,12 +54,12 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
     }
 
     private static Entries entries(@Nullable String json) {
-        return json != null && JsonReading.value(json) instanceof Entries entries ? entries : Entries.NONE;
+        return json != null && JsonDecoder.value(json) instanceof Entries entries ? entries : Entries.NONE;
     }
 
     /** What is written on a machine when it is made. */
     static String marks(HostTag tag, String privateAddress, Entries settings) {
-        return JsonText.of(Entries.of(Map.of(
+        return JsonEncoder.of(Entries.of(Map.of(
                 "topology", Values.text(tag.owner().topology()),
                 "lineage", Values.text(tag.owner().lineage()),
                 "address", Values.text(tag.address().toString()),
@@ -70,7 +70,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
 
     /** What is written on a machine that is whole: the public halves of its own key and of the one that its system lets in. */
     static String access(String hostKey, String login) {
-        return JsonText.of(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
+        return JsonEncoder.of(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
     }
 
     String id() {
@@ -165,7 +165,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return Values.textOf(marks, "private_address");
     }
 
-    boolean hasSizeOf(CloudMachine size) {
+    boolean hasSizeOf(VmSettings size) {
         return fact("cpus").equals(Long.toString(size.cpus())) && fact("memory").equals(Long.toString(size.memory()));
     }
 
@@ -175,7 +175,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
                 ? Optional.of(new Endpoint(
                         "127.0.0.1",
                         sshPort().get(),
-                        CloudMachine.USER,
+                        VmSettings.USER,
                         Optional.of(key.file().toAbsolutePath()),
                         new HostTrust.PublicKey(Values.textOf(access, HOST_KEY).orElseThrow())))
                 : Optional.empty();

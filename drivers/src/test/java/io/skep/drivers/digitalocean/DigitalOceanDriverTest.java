@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
-import io.skep.drivers.contract.ExampleTrial;
+import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.Web;
+import io.skep.drivers.support.Wire;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
@@ -190,7 +190,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     void a_firewall_of_the_users_own_on_a_hosts_tag_is_left_alone() throws Exception {
         create(Map.of());
         Map<String, Object> theirs =
-                Map.of("id", "0", "name", "data-path", "tags", List.of(Tags.of(sites().tag("alpha"))));
+                Map.of("id", "0", "name", "data-path", "tags", List.of(DropletTags.of(sites().tag("alpha"))));
         cloud.objects.put("firewalls/0", new TreeMap<>(theirs));
 
         create(Map.of());
@@ -206,7 +206,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         cloud.limit = 0;
         assertThatThrownBy(() -> create(Map.of()))
                 .hasMessage("No s-1vcpu-2gb is to be had in this account (droplet limit)")
-                .isInstanceOfSatisfying(OutOfRoom.class, full -> {
+                .isInstanceOfSatisfying(CapacityException.class, full -> {
                     assertThat(full.shortage().said()).endsWith("will exceed your droplet limit");
                     assertThat(full.shortage().advice()).contains("higher limit");
                 });
@@ -228,14 +228,14 @@ class DigitalOceanDriverTest extends PoweredContract {
     @Test
     void a_tag_says_any_address_in_the_few_characters_it_may_have() {
         HostTag tag = new HostTag(sites().tag("x").owner(), Address.parse("host.worker[\"Böse Nr. 1\"]"), "Böse_1");
-        assertThat(Tags.of(tag)).matches("[a-z0-9_:-]+");
-        assertThat(Tags.read(List.of("web", Tags.of(tag)))).contains(tag);
+        assertThat(DropletTags.of(tag)).matches("[a-z0-9_:-]+");
+        assertThat(DropletTags.read(List.of("web", DropletTags.of(tag)))).contains(tag);
     }
 
     @Tag("slow")
     @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
-        new ExampleTrial("digitalocean", folder, cloud.environment()).run(text -> text, this::objects);
+        new ExampleRunner("digitalocean", folder, cloud.environment()).run(text -> text, this::objects);
     }
 }

@@ -1,6 +1,6 @@
 package io.skep.drivers.lab;
 
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** An engine in memory that understands exactly the commands of {@link LabCommands}, and remembers every line. */
-final class FakeDocker implements Docker {
+final class FakeDocker implements DockerCli {
 
     static final class Container {
         final String id;
@@ -43,16 +43,16 @@ final class FakeDocker implements Docker {
     final Map<String, Container> containers = new TreeMap<>();
     final Map<String, Network> networks = new TreeMap<>();
     final Set<String> images = new TreeSet<>(Set.of(
-            HostImage.name("bookworm", Kernel.SHARED),
-            HostImage.name("trixie", Kernel.SHARED),
-            HostImage.name("trixie", Kernel.OWN)));
+            HostImage.name("bookworm", LabKernel.SHARED),
+            HostImage.name("trixie", LabKernel.SHARED),
+            HostImage.name("trixie", LabKernel.OWN)));
     String url = "unix:///var/run/docker.sock";
     String statusAfterStart = "running";
-    String console = KernelStart.RUNS + ": 6.12.1";
+    String console = KernelBoot.RUNS + ": 6.12.1";
     private int numbers;
 
     @Override
-    public synchronized Output run(DockerCommand command) {
+    public synchronized CommandResult run(DockerCommand command) {
         lines.add(command.toString());
         List<String> words = command.words();
         return switch (words.getFirst()) {
@@ -86,7 +86,7 @@ final class FakeDocker implements Docker {
         return Objects.requireNonNull(containers.get(id), id);
     }
 
-    private Output network(String verb, List<String> words) {
+    private CommandResult network(String verb, List<String> words) {
         return switch (verb) {
             case "ls" ->
                 good(networks.values().stream()
@@ -110,7 +110,7 @@ final class FakeDocker implements Docker {
         };
     }
 
-    private Output create(List<String> words) {
+    private CommandResult create(List<String> words) {
         String name = after("--name", words);
         if (containers.values().stream().anyMatch(each -> each.name.equals(name))) {
             return bad("Conflict. The container name is already in use");
@@ -124,7 +124,7 @@ final class FakeDocker implements Docker {
         return good(made.id);
     }
 
-    private Output inspect(Container container) {
+    private CommandResult inspect(Container container) {
         return good(
                 "id=%s\nstatus=%s\nhost-key=%s\nsystem=%s\nwith-engine=%s\naddress=%s\nssh-port=%s\nmemory=0\nnano-cpus=0\ndisk=\nstarted=2026-12-01T10:00:00Z\n%s"
                         .formatted(
@@ -138,17 +138,17 @@ final class FakeDocker implements Docker {
                                 container.environment));
     }
 
-    private Output unpack(String id, DockerCommand command) {
+    private CommandResult unpack(String id, DockerCommand command) {
         container(id).unpacked = command.input().orElseThrow().length;
         return good("");
     }
 
-    private Output status(String id, String status) {
+    private CommandResult status(String id, String status) {
         container(id).status = status;
         return good(id);
     }
 
-    private Output attach(String id, String network) {
+    private CommandResult attach(String id, String network) {
         container(id).network = network;
         return good("");
     }
@@ -179,11 +179,11 @@ final class FakeDocker implements Docker {
                 + labels.getOrDefault("io.skep.lineage", "") + "\t" + labels.getOrDefault("io.skep.address", "") + "\t";
     }
 
-    private static Output good(String out) {
-        return new Output(0, out + "\n", "");
+    private static CommandResult good(String out) {
+        return new CommandResult(0, out + "\n", "");
     }
 
-    private static Output bad(String err) {
-        return new Output(1, "", err);
+    private static CommandResult bad(String err) {
+        return new CommandResult(1, "", err);
     }
 }

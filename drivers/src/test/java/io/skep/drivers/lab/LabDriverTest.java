@@ -48,14 +48,14 @@ class LabDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        docker.add(Containers.nameFor(tag), Map.of("made-by", "hand"));
+        docker.add(LabContainers.nameFor(tag), Map.of("made-by", "hand"));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
         return docker.containers.values().stream()
-                .filter(each -> each.name.equals(Containers.nameFor(tag)))
+                .filter(each -> each.name.equals(LabContainers.nameFor(tag)))
                 .map(Object::toString)
                 .toList();
     }
@@ -83,8 +83,8 @@ class LabDriverTest extends PoweredContract {
         create("beta", Map.of("with_engine", Values.bool(true)));
         create("gamma", Map.of("with_engine", Values.bool(false)));
 
-        String image = HostImage.nameWithEngine("bookworm", Kernel.SHARED);
-        assertThat(image).matches(HostImage.name("bookworm", Kernel.SHARED) + "-engine-[0-9a-f]{4}");
+        String image = HostImage.nameWithEngine("bookworm", LabKernel.SHARED);
+        assertThat(image).matches(HostImage.name("bookworm", LabKernel.SHARED) + "-engine-[0-9a-f]{4}");
         assertThat(docker.lines)
                 .filteredOn(line -> line.startsWith("docker build"))
                 .containsExactly("docker build --quiet --force-rm --network none --tag " + image + " -");
@@ -93,7 +93,7 @@ class LabDriverTest extends PoweredContract {
                 .satisfiesExactly(
                         line -> assertThat(line).endsWith(image),
                         line -> assertThat(line).endsWith(image),
-                        line -> assertThat(line).endsWith(HostImage.name("bookworm", Kernel.SHARED)));
+                        line -> assertThat(line).endsWith(HostImage.name("bookworm", LabKernel.SHARED)));
         assertThat(Values.boolOf(host.settings(), "with_engine")).contains(true);
     }
 
@@ -231,7 +231,7 @@ class LabDriverTest extends PoweredContract {
 
     @Test
     void a_kernel_that_cannot_start_fails_with_what_it_misses() {
-        docker.console = "Booting\n" + KernelStart.REFUSED + "/tmp must be a tmpfs from which programs run\n";
+        docker.console = "Booting\n" + KernelBoot.REFUSED + "/tmp must be a tmpfs from which programs run\n";
         assertThatThrownBy(() -> create("alpha", OWN))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage("The own kernel of host alpha did not start: /tmp must be a tmpfs from which programs run");

@@ -7,7 +7,7 @@ import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -30,11 +30,11 @@ class LabPartsTest {
 
     @Test
     void a_tar_archive_is_read_by_tar_with_modes_and_contents() throws Exception {
-        byte[] archive = new Tar()
+        byte[] archive = new TarArchive()
                 .folder("root/.ssh", 0700)
                 .file("root/.ssh/authorized_keys", 0600, "key\n".getBytes(StandardCharsets.US_ASCII))
                 .bytes();
-        Output listed = LocalProcess.quiet(
+        CommandResult listed = LocalProcess.quiet(
                         List.of("tar", "--list", "--verbose", "--numeric-owner", "--file", "-"), Duration.ofSeconds(10))
                 .fed(archive)
                 .run();
@@ -52,23 +52,23 @@ class LabPartsTest {
         "ssh://root@farm.example, false, farm.example",
     })
     void an_engine_is_here_or_elsewhere(String url, boolean here, String host) {
-        assertThat(new Engine(url).here()).isEqualTo(here);
-        assertThat(new Engine(url).host()).isEqualTo(host);
+        assertThat(new DockerEndpoint(url).here()).isEqualTo(here);
+        assertThat(new DockerEndpoint(url).host()).isEqualTo(host);
     }
 
     @Test
     void an_engine_whose_socket_is_missing_is_stopped_but_a_remote_one_is_not() {
-        assertThat(new Engine("unix://" + folder.resolve("docker.sock")).stopped())
+        assertThat(new DockerEndpoint("unix://" + folder.resolve("docker.sock")).stopped())
                 .isTrue();
-        assertThat(new Engine("tcp://10.0.0.5:2376").stopped()).isFalse();
+        assertThat(new DockerEndpoint("tcp://10.0.0.5:2376").stopped()).isFalse();
     }
 
     @Test
     void marks_are_read_where_some_are_missing() {
-        assertThat(Marked.read("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
+        assertThat(LabeledObject.read("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
                 .containsExactly(
-                        new Marked("c1", "shop", "0b1c", "host.a", "shop-a"), new Marked("c2", "", "", "", "web"));
-        assertThat(Marked.read("\n")).isEmpty();
+                        new LabeledObject("c1", "shop", "0b1c", "host.a", "shop-a"), new LabeledObject("c2", "", "", "", "web"));
+        assertThat(LabeledObject.read("\n")).isEmpty();
     }
 
     @Test
@@ -85,7 +85,7 @@ class LabPartsTest {
                 nano-cpus=1500000000
                 disk=exec,dev,suid,size=62914560""");
         Entries settings = host.found(
-                        new Engine("unix:///s"),
+                        new DockerEndpoint("unix:///s"),
                         new LoginKey(new Sites(folder, "lab", "lineage").site(Map.of()), "lab"))
                 .settings();
         assertThat(Values.textOf(settings, "system")).contains("debian:trixie");
@@ -109,7 +109,7 @@ class LabPartsTest {
                 SKEP_MEMORY=536870912
                 SKEP_DISK=62914560""");
         assertThat(host.found(
-                                new Engine("unix:///s"),
+                                new DockerEndpoint("unix:///s"),
                                 new LoginKey(new Sites(folder, "lab", "lineage").site(Map.of()), "lab"))
                         .settings())
                 .isEqualTo(Entries.of(Map.of(
@@ -139,7 +139,7 @@ class LabPartsTest {
     @Test
     void names_hold_only_what_docker_allows() {
         HostTag tag = new HostTag(new Ownership("My shop/2", "l"), Address.of("host", "a"), "web_1");
-        assertThat(Containers.nameFor(tag)).isEqualTo("My-shop-2-web_1");
+        assertThat(LabContainers.nameFor(tag)).isEqualTo("My-shop-2-web_1");
     }
 
     @Test
@@ -156,9 +156,9 @@ class LabPartsTest {
 
     @ParameterizedTest
     @EnumSource
-    void the_script_that_makes_the_image_by_hand_gives_it_the_same_name(Kernel kernel) throws Exception {
+    void the_script_that_makes_the_image_by_hand_gives_it_the_same_name(LabKernel kernel) throws Exception {
         Path script = Path.of(System.getProperty("skep.home"), "bin", "lab-image.sh");
-        Output output = LocalProcess.quiet(
+        CommandResult output = LocalProcess.quiet(
                         List.of("bash", script.toString(), "--name", "trixie", kernel.word()), Duration.ofSeconds(10))
                 .run();
         assertThat(output.out().strip()).isEqualTo(HostImage.name("trixie", kernel));

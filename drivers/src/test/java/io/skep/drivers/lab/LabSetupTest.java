@@ -2,8 +2,8 @@ package io.skep.drivers.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.LocalSetup;
-import io.skep.drivers.NotSetUp;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The lab asks to install or start only what is missing on this machine. */
 class LabSetupTest {
 
-    private static final Docker NO_ENGINE = _ -> {
-        throw new NotSetUp("no engine");
+    private static final DockerCli NO_ENGINE = _ -> {
+        throw new DriverUnavailableException("no engine");
     };
 
     @TempDir
@@ -52,7 +52,7 @@ class LabSetupTest {
 
     @Test
     void nothing_is_offered_where_it_could_not_help() throws Exception {
-        Docker unreachable = _ -> {
+        DockerCli unreachable = _ -> {
             throw new RemoteException("connection refused", false);
         };
 
@@ -60,7 +60,7 @@ class LabSetupTest {
         assertThat(needed(unreachable, true, Map.of())).isEmpty();
     }
 
-    private List<LocalSetup> needed(Docker docker, boolean root, Map<String, String> settings)
+    private List<LocalSetup> needed(DockerCli docker, boolean root, Map<String, String> settings)
             throws InterruptedException {
         return new LabDriver(docker, (_, _) -> {}, new LocalMachine(root, List.of(programs)))
                 .localSetup(Values.textEntries(settings));

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.Found;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.SshGreeting;
 import io.skep.drivers.contract.Sites;
+import io.skep.drivers.vm.SshReadiness;
 import io.skep.plans.local.LocalProcess;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.Output;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
@@ -33,8 +33,8 @@ class RealHostTest {
     @TempDir
     private Path folder;
 
-    private final Docker docker = new DockerProcess();
-    private final LabDriver driver = new LabDriver(docker, SshGreeting.REAL);
+    private final DockerCli docker = new DockerProcess();
+    private final LabDriver driver = new LabDriver(docker, SshReadiness.REAL);
     private final String topology = "real" + Long.toString(System.nanoTime(), 36);
 
     private Sites sites() {
@@ -127,7 +127,7 @@ class RealHostTest {
 
     private void awaitAnotherBoot(Found host, String before) throws Exception {
         for (int tries = 0; tries < 500; tries++) {
-            Output output = attempt(
+            CommandResult output = attempt(
                     host,
                     "cat /etc/machine-id; ls /root/kept >&2; systemctl show --property UserspaceTimestampMonotonic");
             if (output.ok() && !output.out().equals(before)) {
@@ -141,7 +141,7 @@ class RealHostTest {
 
     private String ssh(Found host, String command) throws Exception {
         for (int tries = 0; ; tries++) {
-            Output output = attempt(host, command);
+            CommandResult output = attempt(host, command);
             // 255 is ssh's own failure: the host still boots.
             if (output.exit() != 255 || tries == 900) {
                 assertThat(output.exit()).as(output.err()).isLessThan(2);
@@ -151,7 +151,7 @@ class RealHostTest {
         }
     }
 
-    private Output attempt(Found host, String command) throws Exception {
+    private CommandResult attempt(Found host, String command) throws Exception {
         Endpoint endpoint = host.endpoint().orElseThrow();
         Path known = folder.resolve("known");
         Files.writeString(known, endpoint.address() + " " + ((HostTrust.PublicKey) endpoint.trust()).line() + "\n");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.SshGreeting;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.vm.SshReadiness;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Tag;
 @Tag("hosts")
 class RealLabTest extends PoweredContract {
 
-    private final Docker docker = new DockerProcess();
+    private final DockerCli docker = new DockerProcess();
 
     @Override
     protected Driver driver() {
-        return new LabDriver(docker, SshGreeting.REAL);
+        return new LabDriver(docker, SshReadiness.REAL);
     }
 
     @Override
     protected Driver dyingAfter(int acts) {
-        return new LabDriver(new DyingDocker(docker, acts), SshGreeting.REAL);
+        return new LabDriver(new DyingDocker(docker, acts), SshReadiness.REAL);
     }
 
     @Override
@@ -43,13 +43,13 @@ class RealLabTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws Exception {
         String image = new HostImage(docker, LocalMachine.current())
                 .ensure(LabSettings.of(sites().site(settings()).settings()), sites().site(settings()));
-        docker.need(DockerCommand.of("create", "--name", Containers.nameFor(tag), image, "/bin/true"));
+        docker.need(DockerCommand.of("create", "--name", LabContainers.nameFor(tag), image, "/bin/true"));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        return docker.need(DockerCommand.of("inspect", Containers.nameFor(tag)));
+        return docker.need(DockerCommand.of("inspect", LabContainers.nameFor(tag)));
     }
 
     @AfterEach

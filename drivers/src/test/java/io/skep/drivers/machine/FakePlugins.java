@@ -1,9 +1,9 @@
 package io.skep.drivers.machine;
 
-import io.skep.drivers.machine.gob.Named;
+import io.skep.drivers.machine.gob.GobInterfaceValue;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.eval.function.JsonReading;
-import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class FakePlugins implements Plugins {
 
     @Override
     public Optional<String> ended(Entries process) {
-        return Optional.ofNullable(processes.remove(process)).map(plugin -> JsonText.of(plugin.config));
+        return Optional.ofNullable(processes.remove(process)).map(plugin -> JsonEncoder.of(plugin.config));
     }
 
     int running() {
@@ -73,12 +73,12 @@ final class FakePlugins implements Plugins {
 
         @Override
         public void load(String text) {
-            config = (Entries) JsonReading.value(text);
+            config = (Entries) JsonDecoder.value(text);
         }
 
         @Override
         public String config() {
-            return JsonText.of(config);
+            return JsonEncoder.of(config);
         }
 
         @Override
@@ -86,7 +86,7 @@ final class FakePlugins implements Plugins {
             called("configure");
             options.entries()
                     .forEach((name, value) ->
-                            config = config.with(name, Named.of(value).value()));
+                            config = config.with(name, GobInterfaceValue.of(value).value()));
         }
 
         @Override

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.NotSetUp;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
@@ -50,12 +50,12 @@ class MachineDriverTest extends PoweredContract {
 
     @Override
     protected int objects() {
-        int folders = new MachineFolders(folder.resolve("store")).all().size();
+        int folders = new MachineDirectories(folder.resolve("store")).all().size();
         return folders + plugins.machines.size();
     }
 
     private Path machineFolder() {
-        return new MachineFolders(folder.resolve("store")).of(sites().tag("alpha"));
+        return new MachineDirectories(folder.resolve("store")).of(sites().tag("alpha"));
     }
 
     @Override
@@ -153,7 +153,7 @@ class MachineDriverTest extends PoweredContract {
     @Test
     void of_a_machine_made_on_another_computer_nothing_is_said() throws Exception {
         assertThatThrownBy(() -> driver().find(sites().site(settings()), sites().tag("alpha")))
-                .isInstanceOf(NotSetUp.class)
+                .isInstanceOf(DriverUnavailableException.class)
                 .hasMessageContaining("copy the folder " + machineFolder());
         create(Map.of());
         driver().destroy(sites().site(settings()), sites().tag("alpha"));

@@ -50,7 +50,7 @@ class PluginFlagTest {
                 [192.0.2.1]:2222 ssh-rsa AAAAB3
                 [192.0.2.1]:2222 ssh-ed25519 AAAAC3
                 """;
-        assertThat(HostKeys.best(said)).contains("ssh-ed25519 AAAAC3");
-        assertThat(HostKeys.best("")).isEqualTo(Optional.empty());
+        assertThat(HostKeyScanner.best(said)).contains("ssh-ed25519 AAAAC3");
+        assertThat(HostKeyScanner.best("")).isEqualTo(Optional.empty());
     }
 }

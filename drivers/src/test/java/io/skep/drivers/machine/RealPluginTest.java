@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.MarkedFolder;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -78,12 +78,12 @@ class RealPluginTest extends PoweredContract {
     protected int objects() throws IOException {
         try (Stream<Path> machines = Files.list(folder.resolve("cloud"))) {
             return (int) machines.count()
-                    + new MachineFolders(folder.resolve("store")).all().size();
+                    + new MachineDirectories(folder.resolve("store")).all().size();
         }
     }
 
     private Path machineFolder(HostTag tag) {
-        return new MachineFolders(folder.resolve("store")).of(tag);
+        return new MachineDirectories(folder.resolve("store")).of(tag);
     }
 
     @Override
@@ -108,7 +108,7 @@ class RealPluginTest extends PoweredContract {
                 || !Files.readString(machineFolder(tag).resolve("skep.json")).contains("machine-")) {
             Thread.sleep(20);
         }
-        MarkedFolder made = MarkedFolder.read(machineFolder(tag));
+        MachineDirectory made = MachineDirectory.read(machineFolder(tag));
         ProcessHandle.of(Values.longOf(Values.entriesOf(made.marks(), "process"), "pid")
                         .orElseThrow())
                 .orElseThrow()
@@ -129,7 +129,7 @@ class RealPluginTest extends PoweredContract {
                 example.replace("\"linode\"", "\"folder\"").replaceAll("linode-.*", ""));
         String path = "PATH=" + PROGRAMS + ":" + System.getenv("PATH");
 
-        Output plan = LocalProcess.quiet(
+        CommandResult plan = LocalProcess.quiet(
                         List.of(
                                 "env",
                                 path,
@@ -157,7 +157,7 @@ class RealPluginTest extends PoweredContract {
         HostTag tag = sites().tag("alpha");
         driver().create(sites().site(settings()), tag);
         try (Plugin plugin = programs.start("folder", line -> {})) {
-            plugin.load(MarkedFolder.read(machineFolder(tag)).mark(MachineMarks.CONFIG));
+            plugin.load(MachineDirectory.read(machineFolder(tag)).mark(MachineMetadata.CONFIG));
             plugin.stop();
             assertThat(plugin.power()).isEqualTo(Plugin.Power.STOPPED);
             plugin.restart();

@@ -1,6 +1,6 @@
 package io.skep.drivers.machine;
 
-import io.skep.drivers.machine.gob.Named;
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -18,18 +18,18 @@ final class Talk {
     static final String ANSWERED = "/machine/answered.hex";
 
     private static final Entries OPTIONS = Entries.of(Map.of(
-            "folder-root", new Named("string", Values.text("/folders/ä")).toEntries(),
-            "folder-token", new Named("string", Values.text("")).toEntries(),
-            "folder-fault", new Named("string", Values.text("none")).toEntries(),
-            "folder-size", new Named("int", Values.number(-123_456_789_012L)).toEntries(),
-            "folder-tag", new Named("[]string", Values.texts(List.of("a", "", "c"))).toEntries(),
-            "folder-large", new Named("bool", Values.bool(true)).toEntries(),
-            "swarm-master", new Named("bool", Values.bool(false)).toEntries()));
+            "folder-root", new GobInterfaceValue("string", Values.text("/folders/ä")).toEntries(),
+            "folder-token", new GobInterfaceValue("string", Values.text("")).toEntries(),
+            "folder-fault", new GobInterfaceValue("string", Values.text("none")).toEntries(),
+            "folder-size", new GobInterfaceValue("int", Values.number(-123_456_789_012L)).toEntries(),
+            "folder-tag", new GobInterfaceValue("[]string", Values.texts(List.of("a", "", "c"))).toEntries(),
+            "folder-large", new GobInterfaceValue("bool", Values.bool(true)).toEntries(),
+            "swarm-master", new GobInterfaceValue("bool", Values.bool(false)).toEntries()));
 
     private Talk() {}
 
     /** Makes the calls and gives the answers; a refusal is the text of it. */
-    static List<Value> with(RpcConnection plugin) throws IOException, Refused {
+    static List<Value> with(RpcConnection plugin) throws IOException, PluginException {
         List<Value> answers = new ArrayList<>();
         answers.add(plugin.call("RPCServerDriver.GetVersion"));
         answers.add(plugin.call("RPCServerDriver.GetCreateFlags"));
@@ -38,7 +38,7 @@ final class Talk {
         answers.add(plugin.call("RPCServerDriver.GetConfigRaw"));
         try {
             plugin.call("RPCServerDriver.PreCreateCheck");
-        } catch (Refused refused) {
+        } catch (PluginException refused) {
             answers.add(Values.text(refused.words()));
         }
         answers.add(plugin.call("RPCServerDriver.GetSSHPort"));

@@ -1,8 +1,8 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.drivers.support.Web;
+import io.skep.drivers.support.Wire;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;

@@ -7,13 +7,13 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.Web;
-import io.skep.drivers.contract.ExampleTrial;
+import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.support.Web;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
-import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -77,7 +77,7 @@ class OpenStackDriverTest extends PoweredContract {
                         "id",
                         "other",
                         "name",
-                        Marks.nameOf(tag),
+                        OpenStackMetadata.nameOf(tag),
                         "status",
                         "ACTIVE",
                         "metadata",
@@ -132,7 +132,7 @@ class OpenStackDriverTest extends PoweredContract {
         String told =
                 new String(Base64.getDecoder().decode(asked.path("user_data").asString()), StandardCharsets.UTF_8);
         Endpoint endpoint = host.endpoint().orElseThrow();
-        String hostKey = asked.path("metadata").path(Marks.HOST_KEY).asString();
+        String hostKey = asked.path("metadata").path(OpenStackMetadata.HOST_KEY).asString();
         assertThat(told).contains(hostKey, "name: skep");
         assertThat(endpoint.trust()).isEqualTo(new HostTrust.PublicKey(hostKey));
         assertThat(endpoint.address()).startsWith("203.0.113.");
@@ -266,7 +266,7 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.nova.quota = 0;
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .hasMessage("No tiny is to be had in north (Quota exceeded)")
-                .isInstanceOfSatisfying(OutOfRoom.class, full -> {
+                .isInstanceOfSatisfying(CapacityException.class, full -> {
                     assertThat(full.shortage().said()).startsWith("Quota exceeded for instances");
                     assertThat(full.shortage().advice()).contains("larger quota");
                 });
@@ -280,7 +280,7 @@ class OpenStackDriverTest extends PoweredContract {
     void a_server_that_could_not_be_built_is_told_and_made_anew() throws Exception {
         cloud.nova.fault = "Block Device Mapping is Invalid.";
         assertThatThrownBy(() -> create("alpha", Map.of()))
-                .isNotInstanceOf(OutOfRoom.class)
+                .isNotInstanceOf(CapacityException.class)
                 .hasMessageContaining("has failed: Block Device Mapping is Invalid.");
         cloud.nova.fault = "";
         assertThat(create("alpha", Map.of()).ready()).isTrue();
@@ -292,7 +292,7 @@ class OpenStackDriverTest extends PoweredContract {
         cloud.nova.fault = "No valid host was found. There are not enough hosts available.";
         assertThatThrownBy(() -> create("alpha", Map.of("zone", Values.text("north-2"))))
                 .hasMessage("No tiny is to be had in north-2 (No valid host was found)")
-                .isInstanceOfSatisfying(OutOfRoom.class, full -> {
+                .isInstanceOfSatisfying(CapacityException.class, full -> {
                     assertThat(full.shortage().said()).endsWith("not enough hosts available.");
                     assertThat(full.shortage().advice()).contains("another zone or flavor");
                 });
@@ -305,7 +305,7 @@ class OpenStackDriverTest extends PoweredContract {
     void a_full_quota_of_addresses_is_told_in_neutrons_word() {
         cloud.neutron.full = "floatingip";
         assertThatThrownBy(() -> create("alpha", Map.of()))
-                .isInstanceOf(OutOfRoom.class)
+                .isInstanceOf(CapacityException.class)
                 .hasMessage("No tiny is to be had in north (OverQuota)");
     }
 
@@ -403,7 +403,7 @@ class OpenStackDriverTest extends PoweredContract {
     @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
-        new ExampleTrial("openstack", folder, cloud.environment())
+        new ExampleRunner("openstack", folder, cloud.environment())
                 .run(text -> text.replace("\"public\"", "\"world\""), this::objects);
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.drivers.qemu;
 
 import io.skep.drivers.contract.DriverContract.Killed;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class FakeQemu implements Qemu {
     }
 
     @Override
-    public synchronized Output run(QemuCommand command) {
+    public synchronized CommandResult run(QemuCommand command) {
         lines.add(command.toString());
         List<String> words = command.words();
         switch (words.getFirst()) {
@@ -37,7 +37,7 @@ final class FakeQemu implements Qemu {
             default -> throw new AssertionError("unknown: " + command);
         }
         act(command.toString());
-        return new Output(0, "", "");
+        return new CommandResult(0, "", "");
     }
 
     private static void create(Path disk) {

@@ -3,7 +3,7 @@ package io.skep.drivers.qemu;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.DriverContract;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -33,7 +33,7 @@ class RealQemuTest extends DriverContract {
 
     @AfterEach
     void no_machine_is_left_running() throws Exception {
-        for (HostFolder left : new HostFolders(folder.resolve("machines")).all()) {
+        for (QemuDirectory left : new QemuDirectories(folder.resolve("machines")).all()) {
             qemu.tell(left.socket(), "quit");
         }
     }
@@ -62,8 +62,8 @@ class RealQemuTest extends DriverContract {
     private record Dying(Qemu real, AtomicInteger left) implements Qemu {
 
         @Override
-        public Output run(QemuCommand command) throws RemoteException, InterruptedException {
-            Output output = real.run(command);
+        public CommandResult run(QemuCommand command) throws RemoteException, InterruptedException {
+            CommandResult output = real.run(command);
             act(command.toString());
             return output;
         }
@@ -93,7 +93,7 @@ class RealQemuTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        Path path = new HostFolders(folder.resolve("machines")).of(tag);
+        Path path = new QemuDirectories(folder.resolve("machines")).of(tag);
         Files.createDirectory(path);
         Files.writeString(path.resolve("disk.qcow2"), "mine");
         return foreignNow(tag);
@@ -102,6 +102,6 @@ class RealQemuTest extends DriverContract {
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
         return Files.readString(
-                new HostFolders(folder.resolve("machines")).of(tag).resolve("disk.qcow2"));
+                new QemuDirectories(folder.resolve("machines")).of(tag).resolve("disk.qcow2"));
     }
 }

@@ -3,9 +3,9 @@ package io.skep.drivers.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.drivers.FakePlanned;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;

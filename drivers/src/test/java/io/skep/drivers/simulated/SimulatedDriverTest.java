@@ -9,7 +9,7 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.simulated.Fate;
-import io.skep.plans.simulated.Keeper;
+import io.skep.plans.simulated.SimulationStore;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class SimulatedDriverTest extends PoweredContract {
     private final TreeMap<String, String> pieces = new TreeMap<>();
     private int left = Integer.MAX_VALUE;
 
-    private final Keeper keeper = new Keeper() {
+    private final SimulationStore keeper = new SimulationStore() {
         @Override
         public void keep(String key, Supplier<String> text) {
             pieces.put(key, text.get());
@@ -52,9 +52,9 @@ class SimulatedDriverTest extends PoweredContract {
 
     private Driver after(int acts) {
         left = acts;
-        Machines machines = new Machines(pieces, keeper, () -> NOON, fate, _ -> {});
-        Machines.open(sites().ownFolder(), () -> machines);
-        Machines.open(sites().ofLineage("lineage-2").ownFolder(), () -> machines);
+        SimulatedMachines machines = new SimulatedMachines(pieces, keeper, () -> NOON, fate, _ -> {});
+        SimulatedMachines.open(sites().ownFolder(), () -> machines);
+        SimulatedMachines.open(sites().ofLineage("lineage-2").ownFolder(), () -> machines);
         return new SimulatedDriver();
     }
 
@@ -77,7 +77,7 @@ class SimulatedDriverTest extends PoweredContract {
     protected Object foreign(HostTag tag) throws RemoteException, InterruptedException {
         Ownership someone = new Ownership(tag.owner().topology(), "someone-else");
         HostTag other = new HostTag(someone, Address.of("host", "other"), tag.name());
-        new Machines(pieces, keeper, () -> NOON, Fate.KIND, _ -> {}).make(other, "debian-12", "", Duration.ZERO, "");
+        new SimulatedMachines(pieces, keeper, () -> NOON, Fate.KIND, _ -> {}).make(other, "debian-12", "", Duration.ZERO, "");
         return foreignNow(tag);
     }
 

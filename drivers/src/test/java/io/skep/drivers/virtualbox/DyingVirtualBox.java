@@ -1,7 +1,7 @@
 package io.skep.drivers.virtualbox;
 
 import io.skep.drivers.contract.DriverContract.Killed;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +14,8 @@ record DyingVirtualBox(VBoxManage real, AtomicInteger left) implements VBoxManag
     private static final Set<String> READING = Set.of("list", "showvminfo", "getextradata", "convertfromraw");
 
     @Override
-    public Output run(VBoxCommand command) throws RemoteException, InterruptedException {
-        Output output = real.run(command);
+    public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
+        CommandResult output = real.run(command);
         if (!READING.contains(command.words().getFirst()) && left.decrementAndGet() == 0) {
             throw new Killed(command.toString());
         }

@@ -1,6 +1,6 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ final class FakeVirtualBox implements VBoxManage {
     }
 
     @Override
-    public synchronized Output run(VBoxCommand command) {
+    public synchronized CommandResult run(VBoxCommand command) {
         lines.add(command.toString());
         List<String> words = command.words();
         String second = words.get(1);
@@ -88,7 +88,7 @@ final class FakeVirtualBox implements VBoxManage {
         return made;
     }
 
-    private Output create(List<String> words) {
+    private CommandResult create(List<String> words) {
         String name = after("--name", words);
         if (Files.exists(folder.resolve(name))) {
             return bad("Machine settings file '" + name + ".vbox' already exists");
@@ -97,7 +97,7 @@ final class FakeVirtualBox implements VBoxManage {
         return good("is created and registered");
     }
 
-    private static Output modify(Machine machine, List<String> words) {
+    private static CommandResult modify(Machine machine, List<String> words) {
         if (!Objects.equals(machine.facts.get("VMState"), "poweroff")) {
             return bad("The machine is not mutable (state is Running)");
         }
@@ -119,7 +119,7 @@ final class FakeVirtualBox implements VBoxManage {
         return good("");
     }
 
-    private Output attach(Machine machine, List<String> words) {
+    private CommandResult attach(Machine machine, List<String> words) {
         String medium = after("--medium", words);
         String place = after("--storagectl", words) + "-" + after("--port", words) + "-0";
         if (!medium.matches("emptydrive|none") && !Files.exists(Path.of(medium))) {
@@ -131,7 +131,7 @@ final class FakeVirtualBox implements VBoxManage {
         return set(machine, place, medium);
     }
 
-    private Output medium(Path disk, Path base) {
+    private CommandResult medium(Path disk, Path base) {
         if (!Files.exists(base)) {
             return bad("Could not find file for the medium '" + base + "'");
         }
@@ -139,7 +139,7 @@ final class FakeVirtualBox implements VBoxManage {
         return convert(base, disk);
     }
 
-    private Output close(String medium, boolean delete) {
+    private CommandResult close(String medium, boolean delete) {
         if (machines.values().stream().anyMatch(each -> each.facts.containsValue(medium))) {
             return bad("medium '" + medium + "' is still attached");
         }
@@ -151,7 +151,7 @@ final class FakeVirtualBox implements VBoxManage {
         }
     }
 
-    private static Output convert(Path from, Path to) {
+    private static CommandResult convert(Path from, Path to) {
         try {
             Files.copy(from, to);
             return good("");
@@ -160,18 +160,18 @@ final class FakeVirtualBox implements VBoxManage {
         }
     }
 
-    private static Output control(Machine machine, String word) {
+    private static CommandResult control(Machine machine, String word) {
         if (!machine.facts.getOrDefault("VMState", "").matches("running|paused")) {
             return bad("Machine is not currently running.");
         }
         return state(machine, Map.of("resume", "running", "savestate", "saved").getOrDefault(word, "poweroff"));
     }
 
-    static Output state(Machine machine, String state) {
+    static CommandResult state(Machine machine, String state) {
         return set(machine, "VMState", state);
     }
 
-    private Output remove(String id) {
+    private CommandResult remove(String id) {
         Machine machine = machine(id);
         if (!Objects.equals(machine.facts.get("VMState"), "poweroff")) {
             return bad("Cannot unregister the machine while it is locked");
@@ -185,7 +185,7 @@ final class FakeVirtualBox implements VBoxManage {
         return good("");
     }
 
-    private static Output set(Machine machine, String fact, String value) {
+    private static CommandResult set(Machine machine, String fact, String value) {
         machine.facts.put(fact, value);
         return good("");
     }
@@ -200,12 +200,12 @@ final class FakeVirtualBox implements VBoxManage {
         return words.get(words.indexOf(option) + 1);
     }
 
-    private static Output good(String out) {
-        return new Output(0, out + "\n", "");
+    private static CommandResult good(String out) {
+        return new CommandResult(0, out + "\n", "");
     }
 
-    private static Output bad(String err) {
-        return new Output(
+    private static CommandResult bad(String err) {
+        return new CommandResult(
                 1, "", "WARNING: The character device /dev/vboxdrv does not exist.\nVBoxManage: error: " + err + "\n");
     }
 }

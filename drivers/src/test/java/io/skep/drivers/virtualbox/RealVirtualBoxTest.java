@@ -8,7 +8,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ class RealVirtualBoxTest extends PoweredContract {
 
     private void script(String verb) throws Exception {
         String script = System.getProperty("skep.home") + "/bin/virtualbox.sh";
-        Output said = LocalProcess.quiet(List.of(script, verb, folder.toString()), Duration.ofMinutes(20))
+        CommandResult said = LocalProcess.quiet(List.of(script, verb, folder.toString()), Duration.ofMinutes(20))
                 .run();
         assertThat(said.exit()).as(said.err()).isZero();
     }
@@ -97,13 +97,13 @@ class RealVirtualBoxTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        box().need(VBoxCommands.create(Machines.nameFor(tag), FOREIGN));
+        box().need(VBoxCommands.create(VirtualMachines.nameFor(tag), FOREIGN));
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) throws Exception {
-        String name = Machines.nameFor(tag);
+        String name = VirtualMachines.nameFor(tag);
         return Files.readString(machines().resolve(name).resolve(name + ".vbox"));
     }
 

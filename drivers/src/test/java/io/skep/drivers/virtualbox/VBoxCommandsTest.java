@@ -2,11 +2,11 @@ package io.skep.drivers.virtualbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.drivers.CloudMachine;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Seed;
+import io.skep.drivers.vm.NoCloudSeed;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -29,7 +29,7 @@ class VBoxCommandsTest {
 
     private static String equip(Map<String, Value> settings) {
         VirtualBoxSettings its = settings(settings);
-        Seed.Lan lan = its.machine().lan("192.168.94.11");
+        NoCloudSeed.Lan lan = its.machine().lan("192.168.94.11");
         return VBoxCommands.equip("ID", its, lan, "skep-shop", 22222, Path.of("/vms/shop-charlie/console.log"))
                 .toString();
     }
@@ -86,13 +86,13 @@ class VBoxCommandsTest {
 
     @Test
     void folders_are_offered_under_a_name_made_of_where_they_are_in_the_host() {
-        assertThat(VBoxCommands.share("ID", FirstStart.share("/src/app"), Path.of("/home/me/app")))
+        assertThat(VBoxCommands.share("ID", FirstBootConfig.share("/src/app"), Path.of("/home/me/app")))
                 .hasToString("VBoxManage sharedfolder add ID --name src-app --hostpath /home/me/app");
     }
 
     @Test
     void a_failure_is_told_by_its_first_error_and_not_by_what_virtual_box_warns_of_before() {
-        Output output = new Output(1, "WARNING: The character device /dev/vboxdrv does not exist.\n", """
+        CommandResult output = new CommandResult(1, "WARNING: The character device /dev/vboxdrv does not exist.\n", """
                 VBoxManage: error: Could not find a registered machine named 'nope'
                 VBoxManage: error: Details: code VBOX_E_OBJECT_NOT_FOUND (0x80bb0001)
                 """);
@@ -101,7 +101,7 @@ class VBoxCommandsTest {
 
     @Test
     void settings_have_usual_values_and_what_cannot_be_is_told() {
-        CloudMachine usual = settings(Map.of()).machine();
+        VmSettings usual = settings(Map.of()).machine();
         assertThat(usual.cpus()).isEqualTo(1);
         assertThat(usual.memory()).isEqualTo(1024);
         assertThat(usual.disk()).isEqualTo(20480);

@@ -3,12 +3,12 @@ package io.skep.drivers.virtualbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.drivers.CloudMachine;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Attribute;
@@ -65,7 +65,7 @@ class VirtualBoxDriverTest extends PoweredContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        box.add(Machines.nameFor(tag), "11111111-2222-3333-4444-555555555555");
+        box.add(VirtualMachines.nameFor(tag), "11111111-2222-3333-4444-555555555555");
         return foreignNow(tag);
     }
 
@@ -203,7 +203,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     void a_checksum_and_an_image_that_may_hold_a_secret_are_not_written_on_the_machine() {
         Map<String, Value> settings = Map.of(
                 "image", Values.text("https://me:secret@example.com/a.img"), "checksum", Values.text("0".repeat(64)));
-        assertThat(CloudMachine.kept(Entries.of(settings))).isEqualTo(Entries.NONE);
+        assertThat(VmSettings.kept(Entries.of(settings))).isEqualTo(Entries.NONE);
     }
 
     @Test

@@ -1,8 +1,5 @@
 package io.skep.plans.apply;
 
-import io.skep.plans.failure.UserError;
-import io.skep.plans.state.State;
-
 /**
  * How what skep made is marked, so that a lost record is found again.
  *

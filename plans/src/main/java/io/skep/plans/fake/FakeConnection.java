@@ -1,8 +1,8 @@
 package io.skep.plans.fake;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.plans.text.value.Value.Entries;
@@ -25,7 +25,7 @@ final class FakeConnection implements Connection {
 
     private final FakeFleet fleet;
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
-    private final Map<String, Output> detached = new ConcurrentHashMap<>();
+    private final Map<String, CommandResult> detached = new ConcurrentHashMap<>();
 
     FakeConnection(FakeFleet fleet) {
         this.fleet = fleet;
@@ -44,7 +44,7 @@ final class FakeConnection implements Connection {
     }
 
     @Override
-    public Output look(Command command) throws RemoteException, InterruptedException {
+    public CommandResult look(Command command) throws RemoteException, InterruptedException {
         if (command.changes()) {
             throw new IllegalArgumentException("not a reading command: " + command);
         }
@@ -52,7 +52,7 @@ final class FakeConnection implements Connection {
     }
 
     @Override
-    public Output run(Command command) throws RemoteException, InterruptedException {
+    public CommandResult run(Command command) throws RemoteException, InterruptedException {
         List<String> words = new ArrayList<>();
         Matcher matcher = WORD.matcher(command.line());
         while (matcher.find()) {
@@ -66,9 +66,9 @@ final class FakeConnection implements Connection {
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines)
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
-        Output known = detached.get(id);
+        CommandResult known = detached.get(id);
         if (known == null) {
             known = run(command);
             detached.put(id, known);

@@ -1,14 +1,14 @@
 package io.skep.plans.fake;
 
 import io.skep.plans.apply.Hosts;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Types;
-import io.skep.plans.state.form.SecretDigest;
-import io.skep.plans.state.form.StoredForm;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -31,7 +31,7 @@ public final class FakeFleet implements Hosts {
     /** The owner of what may be taken up. */
     public static final String NOBODY = "nobody";
 
-    private final StoredForm form = new StoredForm(new SecretDigest("fake"), new Types(List.of()));
+    private final StoredJson form = new StoredJson(new SecretDigest("fake"), new ResourceTypes(List.of()));
     private final List<Thing> things = new ArrayList<>();
     private final List<String> acts = new ArrayList<>();
     private final Map<String, Integer> failures = new HashMap<>();
@@ -51,7 +51,7 @@ public final class FakeFleet implements Hosts {
     }
 
     @Override
-    public synchronized Looking look(Address host, Entries outputs) {
+    public synchronized ReadOnlyConnection look(Address host, Entries outputs) {
         broken.ifPresent(error -> {
             throw error;
         });
@@ -149,7 +149,7 @@ public final class FakeFleet implements Hosts {
         }
     }
 
-    synchronized Output carryOut(List<String> words, Entries input) throws RemoteException {
+    synchronized CommandResult carryOut(List<String> words, Entries input) throws RemoteException {
         String verb = words.get(0);
         String address = words.get(1);
         if (unreachable.contains(address)) {
@@ -169,7 +169,7 @@ public final class FakeFleet implements Hosts {
         if (used(lostAnswers, act)) {
             throw new RemoteException("fleet: connection lost", true);
         }
-        return new Output(0, answer, "");
+        return new CommandResult(0, answer, "");
     }
 
     private String change(String verb, String address, String owner, Entries input) {
@@ -207,7 +207,7 @@ public final class FakeFleet implements Hosts {
         return worn;
     }
 
-    private Output show(String address) {
+    private CommandResult show(String address) {
         return things.stream()
                 .filter(thing -> thing.address.equals(address))
                 .findFirst()
@@ -216,9 +216,9 @@ public final class FakeFleet implements Hosts {
                     told.put("id", Values.text(thing.id));
                     told.put("owner", Values.text(thing.owner));
                     told.put("values", thing.values);
-                    return new Output(0, form.text(new Entries(told)), "");
+                    return new CommandResult(0, form.text(new Entries(told)), "");
                 })
-                .orElse(new Output(1, "", "no such thing"));
+                .orElse(new CommandResult(1, "", "no such thing"));
     }
 
     Entries read(String text) {

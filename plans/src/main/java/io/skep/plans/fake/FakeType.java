@@ -1,19 +1,19 @@
 package io.skep.plans.fake;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Owned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -54,39 +54,39 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         try {
             FakeConnection fleet = (FakeConnection) window.look(FakeFleet.HOST);
-            Output told = fleet.look(Command.reading("show", called(target.address(), target.spec())));
+            CommandResult told = fleet.look(Command.reading("show", called(target.address(), target.spec())));
             if (!told.ok()) {
-                return new Seen.Absent();
+                return new Observed.Absent();
             }
             Entries thing = fleet.read(told.out());
             String owner = Values.textOf(thing, "owner").orElse("");
             boolean takenUp = owner.equals(FakeFleet.NOBODY)
                     && thing.get("id").equals(target.outputs().get("id"));
             return takenUp || owner.equals(window.ownership().lineage())
-                    ? new Seen.Present(values(thing, target), Entries.NONE.with("id", thing.get("id")))
-                    : new Seen.Foreign("it belongs to " + owner);
+                    ? new Observed.Present(values(thing, target), Entries.NONE.with("id", thing.get("id")))
+                    : new Observed.Foreign("it belongs to " + owner);
         } catch (RemoteException unreachable) {
-            return new Seen.Unreachable(String.valueOf(unreachable.getMessage()));
+            return new Observed.Unreachable(String.valueOf(unreachable.getMessage()));
         }
     }
 
-    private static Entries values(Entries thing, Target target) {
+    private static Entries values(Entries thing, RefreshTarget target) {
         return Values.entriesOf(thing, "values").with("name", target.spec().get("name"));
     }
 
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         Entries outputs = Entries.NONE.with("id", Values.text(id));
         return Optional.of(
-                switch (look(window, new Target(target.address(), target.wanted(), Optional.empty(), outputs))) {
-                    case Seen.Present(Entries values, Entries found) ->
+                switch (look(window, new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs))) {
+                    case Observed.Present(Entries values, Entries found) ->
                         found.get("id").equals(Values.text(id))
-                                ? new Seen.Present(values, found)
-                                : new Seen.Foreign("another one bears its name");
-                    case Seen other -> other;
+                                ? new Observed.Present(values, found)
+                                : new Observed.Foreign("another one bears its name");
+                    case Observed other -> other;
                 });
     }
 
@@ -110,11 +110,11 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public List<Owned> ours(Window window) throws RemoteException, InterruptedException {
+    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
         return ((FakeConnection) window.look(FakeFleet.HOST))
                 .things().stream()
                         .filter(thing -> Address.parse(thing.address()).kind().equals(kind))
-                        .map(thing -> new Owned(
+                        .map(thing -> new OwnedResource(
                                 Address.parse(thing.address()),
                                 new Ownership(window.ownership().topology(), thing.owner()),
                                 thing.values(),
@@ -124,19 +124,19 @@ public record FakeType(String kind) implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         Address address = change.address();
         return switch (change) {
             case Change.Create(Address _, Entries after, boolean _) ->
                 List.of(
-                        new MakeFake(address, target(address, after), after),
-                        new DressFake(address, target(address, after), called(address, after), after));
+                        new CreateFake(address, target(address, after), after),
+                        new ConfigureFake(address, target(address, after), called(address, after), after));
             case Change.Update update ->
-                List.of(new DressFake(
-                        address, target(address, update.after()), called(address, update.after()), Dropped.by(update)));
+                List.of(new ConfigureFake(
+                        address, target(address, update.after()), called(address, update.after()), RemovedFakeValues.by(update)));
             case Change.Delete(Address _, Entries before, String _) ->
                 List.of(
-                        new StripFake(address, target(address, before), called(address, before)),
+                        new ResetFake(address, target(address, before), called(address, before)),
                         new RemoveFake(address, target(address, before), called(address, before)));
             case Change.NoOp _, Change.Forget _, Change.Replace _ -> List.of();
         };
@@ -153,20 +153,20 @@ public record FakeType(String kind) implements ResourceType {
 
     /** What is {@code shy} and from something strips before that is changed. */
     @Override
-    public List<Step> before(Change.Update change, Change need, Planned planned) {
+    public List<Step> before(Change.Update change, Change need, PlanContext planned) {
         Address address = change.address();
         Entries after = change.after();
         boolean shy = Values.textOf(after, "color").filter("shy"::equals).isPresent()
                 && after.get("from").equals(Values.text(need.address().toString()));
-        return shy ? List.of(new StripFake(address, target(address, after), called(address, after))) : List.of();
+        return shy ? List.of(new ResetFake(address, target(address, after), called(address, after))) : List.of();
     }
 
     @Override
     public SortedMap<String, Class<? extends Step>> acts() {
         return new TreeMap<>(Map.of(
-                "make", MakeFake.class,
-                "dress", DressFake.class,
-                "strip", StripFake.class,
+                "make", CreateFake.class,
+                "dress", ConfigureFake.class,
+                "strip", ResetFake.class,
                 "remove", RemoveFake.class));
     }
 

@@ -1,7 +1,7 @@
 package io.skep.plans.fake;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -16,7 +16,7 @@ record RemoveFake(Address address, Address target, String called) implements Ste
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
         Command command = Command.changing("remove", called, world.ownership().lineage());
         fleet.run(command);

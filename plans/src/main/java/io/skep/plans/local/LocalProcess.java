@@ -1,6 +1,6 @@
 package io.skep.plans.local;
 
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +57,7 @@ public record LocalProcess(
      *
      * @throws IOException when it cannot be started, or succeeds without having read all of its input
      */
-    public Output run() throws IOException, InterruptedException {
+    public CommandResult run() throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words);
         folder.ifPresent(path -> builder.directory(path.toFile()));
         Process process = builder.start();
@@ -66,13 +66,13 @@ public record LocalProcess(
             Reading complained = Reading.of(process.getErrorStream(), err);
             Feeding fed = Feeding.of(process.getOutputStream(), input.orElse(new byte[0]));
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new Output(124, "", words.getFirst() + " was given up after " + limit.toSeconds() + " s");
+                return new CommandResult(124, "", words.getFirst() + " was given up after " + limit.toSeconds() + " s");
             }
             int exit = process.exitValue();
             if (exit == 0 && !fed.whole()) {
                 throw new IOException(words.getFirst() + " did not read all of its input");
             }
-            return new Output(exit, printed.text(), complained.text());
+            return new CommandResult(exit, printed.text(), complained.text());
         } finally {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** A host one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
-public interface Connection extends Looking {
+public interface Connection extends ReadOnlyConnection {
 
     /** Runs a short command and gives its output; a non-zero exit is not an exception. Dies with the connection. */
-    Output run(Command command) throws RemoteException, InterruptedException;
+    CommandResult run(Command command) throws RemoteException, InterruptedException;
 
     /**
      * Runs a command as {@link #run} does, once, and tells each line it prints as soon as that is whole; gives its exit status. Lines of
@@ -15,7 +15,7 @@ public interface Connection extends Looking {
      */
     default int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
-        Output output = run(command);
+        CommandResult output = run(command);
         output.out().lines().forEach(out);
         output.err().lines().forEach(err);
         return output.exit();
@@ -28,7 +28,7 @@ public interface Connection extends Looking {
      *
      * @param id of the act: letters, digits, dots and dashes; a new act needs a new id
      */
-    Output runDetached(String id, Command command, Consumer<String> lines) throws RemoteException, InterruptedException;
+    CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException, InterruptedException;
 
     /** Writes a file atomically, owned by root, with the given octal mode such as {@code "0644"}. */
     void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException;

@@ -10,6 +10,6 @@ public sealed interface Jump {
      */
     record Machine(String name, Endpoint endpoint) implements Jump {}
 
-    /** Another host of the topology, by its address {@code host.bravo}: {@link Route} tells how that one is reached. */
+    /** Another host of the topology, by its address {@code host.bravo}: {@link JumpResolver} tells how that one is reached. */
     record OfTopology(String host) implements Jump {}
 }

@@ -1,13 +1,13 @@
 package io.skep.plans.schema;
 
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.syntax.Attribute;
-import io.skep.plans.text.syntax.Block;
-import io.skep.plans.text.syntax.Body;
-import io.skep.plans.text.syntax.Expression;
-import io.skep.plans.text.syntax.Label;
-import io.skep.plans.text.syntax.Literal;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Label;
+import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -40,7 +40,7 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
     }
 
     /** The block an attribute stands for; empty when it cannot be one, which has then been reported. */
-    Optional<Block> block(Attribute attribute) {
+    Optional<Block> block(AttributeSyntax attribute) {
         Optional<Value> value = evaluation.apply(attribute.expression());
         if (value.isEmpty()) {
             return Optional.empty();
@@ -67,12 +67,12 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
         return Optional.empty();
     }
 
-    private Body body(Attribute written, Entries inner) {
-        List<Attribute> attributes = new ArrayList<>();
+    private Body body(AttributeSyntax written, Entries inner) {
+        List<AttributeSyntax> attributes = new ArrayList<>();
         inner.entries().forEach((name, value) -> {
             Expression stand = new Literal.Null(written.expression().range());
             computed.put(stand, value);
-            attributes.add(new Attribute(name, written.expression().range(), stand, written.range()));
+            attributes.add(new AttributeSyntax(name, written.expression().range(), stand, written.range()));
         });
         return new Body(attributes, List.of(), written.range());
     }

@@ -2,7 +2,7 @@ package io.skep.plans.schema;
 
 import java.util.List;
 
-/** What an attribute holds. Conversion and the message for a wrong value are {@link Conversion}'s. */
+/** What an attribute holds. Conversion and the message for a wrong value are {@link AttributeConversion}'s. */
 public sealed interface Type {
 
     /** A string; numbers and truth values are turned into one. */

@@ -4,14 +4,14 @@ import java.text.BreakIterator;
 import java.util.Locale;
 
 /** The grapheme column of each char of one line, computed once, so that many positions on a long line stay cheap. */
-final class GraphemeColumns {
+public final class GraphemeColumns {
     private final int[] columns;
 
     private GraphemeColumns(int[] columns) {
         this.columns = columns;
     }
 
-    static GraphemeColumns of(String line) {
+    public static GraphemeColumns of(String line) {
         BreakIterator clusters = BreakIterator.getCharacterInstance(Locale.ROOT);
         clusters.setText(line);
         int[] columns = new int[line.length() + 1];
@@ -33,7 +33,7 @@ final class GraphemeColumns {
     }
 
     /** The first char of the cluster at a column; the line's length where the line is shorter. */
-    int charOf(int column) {
+    public int charOf(int column) {
         for (int index = 0; index < columns.length; index++) {
             if (columns[index] >= column) {
                 return index;

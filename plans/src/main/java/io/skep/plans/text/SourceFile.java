@@ -57,10 +57,10 @@ public final class SourceFile {
     }
 
     /** The position of an offset in chars, which may be the length of the text. */
-    public Position position(int offset) {
+    public SourcePosition position(int offset) {
         int line = lineOf(offset);
         int inLine = offset - lineStarts[line];
-        return new Position(line + 1, column(line, inLine), offset);
+        return new SourcePosition(line + 1, column(line, inLine), offset);
     }
 
     /** Readers go forward, so an offset is mostly on the line asked for last, or on the next. */
@@ -82,9 +82,9 @@ public final class SourceFile {
     }
 
     /** The range between two offsets in chars. */
-    public Range range(int start, int end) {
-        Position first = position(start);
-        return new Range(name, first, start == end ? first : position(end));
+    public SourceRange range(int start, int end) {
+        SourcePosition first = position(start);
+        return new SourceRange(name, first, start == end ? first : position(end));
     }
 
     private int column(int line, int inLine) {

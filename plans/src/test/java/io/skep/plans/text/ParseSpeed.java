@@ -1,7 +1,8 @@
 package io.skep.plans.text;
 
-import io.skep.plans.text.format.Formatter;
-import io.skep.plans.text.hcl.Parsing;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.format.HclFormatter;
+import io.skep.plans.hcl.parser.HclSyntax;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.lang.management.ThreadMXBean;
@@ -51,7 +52,7 @@ public final class ParseSpeed {
 
     private static void parse(String text) {
         Diagnostics problems = new Diagnostics();
-        if (Parsing.parseHcl(new SourceFile("bench.hcl", text), problems)
+        if (HclSyntax.parseHcl(new SourceFile("bench.hcl", text), problems)
                         .body()
                         .blocks()
                         .isEmpty()
@@ -61,7 +62,7 @@ public final class ParseSpeed {
     }
 
     private static void format(String text) {
-        if (Formatter.format(new SourceFile("bench.hcl", text), new Diagnostics())
+        if (HclFormatter.format(new SourceFile("bench.hcl", text), new Diagnostics())
                 .isEmpty()) {
             throw new IllegalStateException("the text of the bench is wrong");
         }

@@ -18,10 +18,10 @@ class SourceFileTest {
     @Test
     void every_offset_has_a_position() {
         SourceFile file = new SourceFile("f", "ab\ncd");
-        assertThat(file.position(0)).isEqualTo(new Position(1, 1, 0));
-        assertThat(file.position(2)).isEqualTo(new Position(1, 3, 2));
-        assertThat(file.position(3)).isEqualTo(new Position(2, 1, 3));
-        assertThat(file.position(5)).isEqualTo(new Position(2, 3, 5));
+        assertThat(file.position(0)).isEqualTo(new SourcePosition(1, 1, 0));
+        assertThat(file.position(2)).isEqualTo(new SourcePosition(1, 3, 2));
+        assertThat(file.position(3)).isEqualTo(new SourcePosition(2, 1, 3));
+        assertThat(file.position(5)).isEqualTo(new SourcePosition(2, 3, 5));
     }
 
     @Test

@@ -2,12 +2,17 @@ package io.skep.plans.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.eval.Example;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -50,7 +55,7 @@ class BesideTest {
         }
 
         @Override
-        public List<Resource> resources(Item item) {
+        public List<Resource> resources(EvaluatedBlock item) {
             try {
                 Beside beside = item.beside();
                 String file = Values.textOf(item.body(), "file").orElseThrow();

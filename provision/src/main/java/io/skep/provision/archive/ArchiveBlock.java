@@ -1,11 +1,11 @@
 package io.skep.provision.archive;
 
-import io.skep.plans.resource.Resource;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
 import java.util.List;
 
 /** The block {@code archive "web" { file = "images/web.tar"  build = ["sh", "make.sh"] }}. */
@@ -40,7 +40,7 @@ public final class ArchiveBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(Item item) {
+    public List<Resource> resources(EvaluatedBlock item) {
         return List.of(new Resource(
                 item.address(), item.body(), item.needs(), item.place().toString()));
     }

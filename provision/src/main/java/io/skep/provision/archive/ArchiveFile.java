@@ -1,6 +1,6 @@
 package io.skep.provision.archive;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -18,7 +18,7 @@ record ArchiveFile(Path file, Path mark) {
     private static final String BEGUN = "begun";
     private static final String MADE = "made";
 
-    static ArchiveFile of(Window window, Address address, Entries spec) {
+    static ArchiveFile of(ReadContext window, Address address, Entries spec) {
         String path = Values.textOf(spec, "file").orElseThrow();
         return new ArchiveFile(
                 window.folder().resolve(path),

@@ -1,13 +1,13 @@
 package io.skep.provision.archive;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -37,14 +37,14 @@ public final class ArchiveType implements ResourceType {
 
     /** A file that another run began to make and did not finish counts as missing. */
     @Override
-    public Seen look(Window window, Target target) {
+    public Observed look(ReadContext window, RefreshTarget target) {
         Entries spec = target.spec();
         ArchiveFile file = ArchiveFile.of(window, target.address(), spec);
-        return file.complete() ? new Seen.Present(spec, Entries.NONE) : new Seen.Absent();
+        return file.complete() ? new Observed.Present(spec, Entries.NONE) : new Observed.Absent();
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create create -> List.of(new BuildArchive(create.address(), create.after(), false));

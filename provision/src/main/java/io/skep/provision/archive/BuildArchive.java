@@ -1,10 +1,10 @@
 package io.skep.provision.archive;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -33,7 +33,7 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
     }
 
     @Override
-    public Entries run(World world) throws InterruptedException {
+    public Entries run(ApplyContext world) throws InterruptedException {
         Entries wanted = world.resolve(spec);
         ArchiveFile archive = ArchiveFile.of(world, address, wanted);
         if (archive.complete() && !(anew && archive.ours())) {
@@ -46,7 +46,7 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
         }
         try {
             archive.begin();
-            Output output = process(words, world).run();
+            CommandResult output = process(words, world).run();
             if (!output.ok()) {
                 throw new UserError("%s: \"%s\" ended with status %d: %s"
                         .formatted(
@@ -66,7 +66,7 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
         return Entries.NONE;
     }
 
-    private static LocalProcess process(List<String> words, World world) {
+    private static LocalProcess process(List<String> words, ApplyContext world) {
         return new LocalProcess(words, Optional.of(world.folder()), Optional.empty(), LIMIT, world::say, world::say);
     }
 }

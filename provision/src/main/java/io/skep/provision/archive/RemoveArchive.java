@@ -1,7 +1,7 @@
 package io.skep.provision.archive;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -21,7 +21,7 @@ record RemoveArchive(Address address, Entries spec) implements Step {
     }
 
     @Override
-    public Entries run(World world) {
+    public Entries run(ApplyContext world) {
         ArchiveFile archive = ArchiveFile.of(world, address, world.resolve(spec));
         try {
             archive.remove();

@@ -1,7 +1,7 @@
 package io.skep.provision.audit;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -20,9 +20,9 @@ public final class SimulatedAudit {
      * @param engine the version of the running engine; empty where none runs
      * @param swarm the engine's own place in a swarm, asked where somebody wants to know
      */
-    public static Optional<Output> answer(
+    public static Optional<CommandResult> answer(
             Command command, SortedMap<String, String> files, String engine, Supplier<String> swarm) {
-        if (!command.line().equals(AuditLook.COMMAND.line())) {
+        if (!command.line().equals(AuditProbe.COMMAND.line())) {
             return Optional.empty();
         }
         StringBuilder told = new StringBuilder();
@@ -38,6 +38,6 @@ public final class SimulatedAudit {
                     "security":["name=seccomp,profile=builtin"]}
                     """.formatted(engine, swarm.get()));
         }
-        return Optional.of(new Output(0, told.toString(), ""));
+        return Optional.of(new CommandResult(0, told.toString(), ""));
     }
 }

@@ -27,7 +27,7 @@ public final class Bundle implements AutoCloseable {
 
     private final Path file;
     private final FileSystem inside;
-    private final Manifest manifest;
+    private final BundleManifest manifest;
 
     /** What would be another after any change of a file. */
     private record Stamp(Path file, long size, FileTime changed) {
@@ -36,7 +36,7 @@ public final class Bundle implements AutoCloseable {
         }
     }
 
-    private Bundle(Path file, FileSystem inside, Manifest manifest) {
+    private Bundle(Path file, FileSystem inside, BundleManifest manifest) {
         this.file = file;
         this.inside = inside;
         this.manifest = manifest;
@@ -67,23 +67,23 @@ public final class Bundle implements AutoCloseable {
         }
     }
 
-    private static Manifest manifest(Path file, FileSystem inside) throws IOException {
+    private static BundleManifest manifest(Path file, FileSystem inside) throws IOException {
         try {
-            return Manifest.read(Files.readAllBytes(inside.getPath(Manifest.PATH)));
+            return BundleManifest.read(Files.readAllBytes(inside.getPath(BundleManifest.PATH)));
         } catch (NoSuchFileException none) {
-            throw new IOException(file + " is no bundle: it has no " + Manifest.PATH, none);
+            throw new IOException(file + " is no bundle: it has no " + BundleManifest.PATH, none);
         } catch (IOException unreadable) {
             throw new IOException(file + " cannot be used: " + unreadable.getMessage(), unreadable);
         }
     }
 
     /** What is in it. */
-    public Manifest contents() {
+    public BundleManifest contents() {
         return manifest;
     }
 
     /** Where a part can be read, until this is closed. */
-    Path path(Part part) {
+    Path path(BundlePart part) {
         return inside.getPath(part.path());
     }
 
@@ -95,7 +95,7 @@ public final class Bundle implements AutoCloseable {
             if (SOUND.contains(stamp)) {
                 return;
             }
-            for (Part part : manifest.parts()) {
+            for (BundlePart part : manifest.parts()) {
                 check(part);
             }
             SOUND.add(stamp);
@@ -104,10 +104,10 @@ public final class Bundle implements AutoCloseable {
         }
     }
 
-    private void check(Part part) throws IOException {
+    private void check(BundlePart part) throws IOException {
         String damaged = file + " is damaged: " + part.name() + " in it ";
         try {
-            FileSum found = FileSum.of(path(part));
+            FileDigest found = FileDigest.of(path(part));
             if (!found.sha256().equals(part.sha256())) {
                 throw new IOException(damaged + "is not what was packed, its SHA-256 is " + found.sha256() + ", not "
                         + part.sha256());

@@ -27,7 +27,7 @@ final class BundleWriter implements AutoCloseable {
     private final Path unfinished;
     private final OutputStream out;
     private final ZipOutputStream zip;
-    private final List<Part> parts = new ArrayList<>();
+    private final List<BundlePart> parts = new ArrayList<>();
 
     BundleWriter(Path file) throws IOException {
         this.file = file;
@@ -37,19 +37,19 @@ final class BundleWriter implements AutoCloseable {
     }
 
     /** Adds a file. Programs and packages are compressed already, images mostly not. */
-    void add(Part.Kind kind, String name, Path content, List<Image> images) throws IOException {
+    void add(BundlePart.Kind kind, String name, Path content, List<Image> images) throws IOException {
         String path = "%s/%d-%s".formatted(kind.word(), parts.size() + 1, name.replaceAll("[^\\w.-]", "_"));
-        zip.setLevel(kind == Part.Kind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
+        zip.setLevel(kind == BundlePart.Kind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
         begin(path);
-        FileSum sum = FileSum.copied(content, zip);
+        FileDigest sum = FileDigest.copied(content, zip);
         zip.closeEntry();
-        parts.add(new Part(kind, name, path, sum.size(), sum.sha256(), images));
+        parts.add(new BundlePart(kind, name, path, sum.size(), sum.sha256(), images));
     }
 
     /** Ends it and puts it in its place. */
-    Manifest finish(Architecture architecture) throws IOException {
-        Manifest manifest = new Manifest(architecture, parts);
-        begin(Manifest.PATH);
+    BundleManifest finish(Architecture architecture) throws IOException {
+        BundleManifest manifest = new BundleManifest(architecture, parts);
+        begin(BundleManifest.PATH);
         zip.write(manifest.written());
         zip.close();
         Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);

@@ -19,7 +19,7 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
     private static final String BETWEEN = "!/";
 
     /** The bundle and the part of it. */
-    public record Inside(Bundle bundle, Part part) {}
+    public record Inside(Bundle bundle, BundlePart part) {}
 
     /** How a spec names a part of a bundle. */
     public static String named(String bundle, String part) {
@@ -53,7 +53,7 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
             return new LocalFile(file, file.toString(), Optional.empty());
         }
         Bundle bundle = Bundle.open(file);
-        Optional<Part> part = bundle.contents().parts().stream()
+        Optional<BundlePart> part = bundle.contents().parts().stream()
                 .filter(each -> each.name().equals(name.get()))
                 .findFirst();
         if (part.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.skep.provision.bundle;
 
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +20,7 @@ record LocalImages(LocalPrograms programs) {
     void save(String image, Architecture architecture, Path file) throws InterruptedException {
         String platform = "linux/" + architecture.word();
         List<String> inspection = List.of("docker", "image", "inspect", "--format", "{{.Os}}/{{.Architecture}}", image);
-        Output there = programs.output(inspection);
+        CommandResult there = programs.output(inspection);
         if (!there.ok()) {
             programs.told().accept("pulling " + image);
             programs.printed(List.of("docker", "pull", "--platform", platform, image));

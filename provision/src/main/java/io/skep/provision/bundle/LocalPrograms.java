@@ -2,7 +2,7 @@ package io.skep.provision.bundle;
 
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ public record LocalPrograms(Program program, Consumer<String> told) {
     @FunctionalInterface
     public interface Program {
         /** What it printed; IOException where it cannot be started. */
-        Output run(List<String> words) throws IOException, InterruptedException;
+        CommandResult run(List<String> words) throws IOException, InterruptedException;
     }
 
     /** The real ones. */
@@ -33,7 +33,7 @@ public record LocalPrograms(Program program, Consumer<String> told) {
 
     /** What a program printed, without the last line's end; an error for people where it fails. */
     String printed(List<String> words) throws InterruptedException {
-        Output output = output(words);
+        CommandResult output = output(words);
         if (!output.ok()) {
             throw new UserError("\"" + String.join(" ", words) + "\" ended with status " + output.exit() + ": "
                     + output.err().strip());
@@ -42,7 +42,7 @@ public record LocalPrograms(Program program, Consumer<String> told) {
     }
 
     /** What became of a program, which may fail. */
-    Output output(List<String> words) throws InterruptedException {
+    CommandResult output(List<String> words) throws InterruptedException {
         try {
             return program.run(words);
         } catch (IOException missing) {

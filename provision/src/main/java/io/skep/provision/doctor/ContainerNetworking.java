@@ -1,8 +1,8 @@
 package io.skep.provision.doctor;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,8 +38,8 @@ public final class ContainerNetworking {
     private ContainerNetworking() {}
 
     /** An error if container traffic is broken on the host; empty if it is not, or if no engine runs there. */
-    public static Optional<Finding> check(String name, Looking host) throws RemoteException, InterruptedException {
-        Output output = host.look(COMMAND);
+    public static Optional<Finding> check(String name, ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        CommandResult output = host.look(COMMAND);
         if (!output.ok()) {
             throw new RemoteException(
                     name + ": container networking could not be checked: "

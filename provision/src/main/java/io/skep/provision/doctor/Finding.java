@@ -1,6 +1,6 @@
 package io.skep.provision.doctor;
 
-import io.skep.provision.engine.EngineProblem;
+import io.skep.provision.engine.step.EngineProblem;
 
 /**
  * Something that a person should know of a host.

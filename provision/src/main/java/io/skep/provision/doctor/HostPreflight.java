@@ -1,14 +1,14 @@
 package io.skep.provision.doctor;
 
-import io.skep.plans.apply.Event;
-import io.skep.plans.apply.Listener;
-import io.skep.plans.apply.Preflight;
-import io.skep.plans.apply.PreflightContext;
-import io.skep.plans.apply.Window;
-import io.skep.plans.failure.Unfit;
-import io.skep.plans.plan.Plan;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.apply.Preflight;
+import io.skep.plans.core.apply.PreflightContext;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.runtime.EventListener;
+import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.resource.Address;
-import io.skep.provision.engine.EnginePreflight;
+import io.skep.provision.engine.preflight.EnginePreflight;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * @param listener is told which hosts are looked at meanwhile
  * @param told what is found
  */
-public record HostPreflight(Supplier<Instant> now, Listener listener, Told told) implements Preflight {
+public record HostPreflight(Supplier<Instant> now, EventListener listener, Told told) implements Preflight {
 
     private static final int NAMED = 5;
 
@@ -43,11 +43,11 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
 
     @Override
     public void over(Plan plan, PreflightContext context) throws InterruptedException {
-        ConcernedHosts hosts = ConcernedHosts.of(plan, context);
+        AffectedHosts hosts = AffectedHosts.of(plan, context);
         EnginePreflight engines = new EnginePreflight(plan, context);
         Instant start = now.get();
         SortedSet<Address> looked = new TreeSet<>(hosts.subjects());
-        looked.addAll(hosts.company(new Demands(plan.wanted())));
+        looked.addAll(hosts.company(new HostRequirements(plan.wanted())));
         SortedSet<Address> contacted = new TreeSet<>(looked);
         contacted.addAll(engines.hosts());
         contacted.forEach(host -> listener.on(new Event.LookStarted(host)));
@@ -65,12 +65,12 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
         }
     }
 
-    private List<Finding> findings(Plan plan, Window window, ConcernedHosts hosts, SortedSet<Address> looked)
+    private List<Finding> findings(Plan plan, ReadContext window, AffectedHosts hosts, SortedSet<Address> looked)
             throws InterruptedException {
         told.line("Looking over before anything is changed: " + named(hosts.subjects()));
-        Demands demands = new Demands(plan.wanted());
-        SortedMap<Address, LookedOver> all = LookedOver.all(window, looked, hosts.fresh(), demands, now);
-        PlanRules rules = new PlanRules(demands, hosts, all);
+        HostRequirements demands = new HostRequirements(plan.wanted());
+        SortedMap<Address, CheckedHost> all = CheckedHost.all(window, looked, hosts.fresh(), demands, now);
+        PreflightChecks rules = new PreflightChecks(demands, hosts, all);
         List<Finding> findings = new ArrayList<>(rules.ofEach());
         findings.addAll(rules.ofAll());
         JoinProbe probe = JoinProbe.of(demands, window, hosts, all);
@@ -90,7 +90,7 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
             told.findings(sorted);
         }
         if (!grave.isEmpty()) {
-            throw new Unfit("The hosts are not fit for this plan, for "
+            throw new PreflightFailure("The hosts are not fit for this plan, for "
                     + (grave.size() == 1 ? "the reason" : "the " + grave.size() + " reasons")
                     + " above. Nothing was changed. Mend that and apply again; skep doctor looks all hosts over."
                     + " To go on anyway, add -skip-preflight.");

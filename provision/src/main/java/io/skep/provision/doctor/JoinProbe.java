@@ -1,6 +1,6 @@
 package io.skep.provision.doctor;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,15 +23,15 @@ import java.util.regex.Pattern;
  * @param joining names of the former
  * @param all how many there are, of which {@code ends} may be a part
  */
-record JoinProbe(List<End> ends, Set<String> joining, List<Port> ports, int all) {
+record JoinProbe(List<ProbeEndpoint> ends, Set<String> joining, List<SwarmPort> ports, int all) {
 
     /** Each host sends to each other one: beyond this it would take long, and tell little more. */
     static final int MOST = 32;
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
 
-    static JoinProbe of(Demands demands, Window window, ConcernedHosts hosts, SortedMap<Address, LookedOver> looked) {
-        List<End> ends = new ArrayList<>();
+    static JoinProbe of(HostRequirements demands, ReadContext window, AffectedHosts hosts, SortedMap<Address, CheckedHost> looked) {
+        List<ProbeEndpoint> ends = new ArrayList<>();
         Set<String> joining = new HashSet<>();
         looked.forEach((host, look) -> {
             boolean joins = hosts.joining().contains(host);
@@ -43,7 +43,7 @@ record JoinProbe(List<End> ends, Set<String> joining, List<Port> ports, int all)
             }
         });
         ends.sort(
-                Comparator.comparing((End end) -> !end.manager()).thenComparing(end -> !joining.contains(end.name())));
+                Comparator.comparing((ProbeEndpoint end) -> !end.manager()).thenComparing(end -> !joining.contains(end.name())));
         return new JoinProbe(
                 ends.subList(0, Math.min(MOST, ends.size())),
                 joining,
@@ -51,16 +51,16 @@ record JoinProbe(List<End> ends, Set<String> joining, List<Port> ports, int all)
                 hosts.joining().size() + hosts.members().size());
     }
 
-    private static Optional<End> end(Demands demands, Window window, Address host, LookedOver look, boolean joins) {
-        End usual = End.of(look.name(), look.looking(), look.sight(), window.outputs(host), demands.manager(host));
+    private static Optional<ProbeEndpoint> end(HostRequirements demands, ReadContext window, Address host, CheckedHost look, boolean joins) {
+        ProbeEndpoint usual = ProbeEndpoint.of(look.name(), look.looking(), look.sight(), window.outputs(host), demands.manager(host));
         Entries node = demands.spec(host.as("node")).orElse(Entries.NONE);
         boolean told = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
         // One that joins anew may do so just because the address it tells now is wrong.
-        String untold = joins ? End.reached(window.outputs(host)) : usual.address();
+        String untold = joins ? ProbeEndpoint.reached(window.outputs(host)) : usual.address();
         String address = told ? Values.textOf(node, "advertise_addr").orElse("") : untold;
         boolean own = usual.own().isEmpty() || usual.own().contains(address);
         return own && IPV4.matcher(address).matches()
-                ? Optional.of(new End(usual.name(), usual.looking(), address, usual.own(), usual.manager()))
+                ? Optional.of(new ProbeEndpoint(usual.name(), usual.looking(), address, usual.own(), usual.manager()))
                 : Optional.empty();
     }
 
@@ -71,7 +71,7 @@ record JoinProbe(List<End> ends, Set<String> joining, List<Port> ports, int all)
 
     /** What is being done, for people. */
     String announced() {
-        String tried = String.join(", ", ports.stream().map(Port::toString).toList());
+        String tried = String.join(", ", ports.stream().map(SwarmPort::toString).toList());
         return all > ends.size()
                 ? "Trying ports between " + ends.size() + " of the " + all + " hosts (skep doctor tries all): " + tried
                 : "Trying ports between the " + ends.size() + " hosts: " + tried;

@@ -1,7 +1,7 @@
 package io.skep.provision.doctor;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Looking;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 /** Tries the ports that nodes need, from every host to every other, all at once. Takes about five seconds, or half a minute where something is blocked. */
 public final class PortProbe {
 
-    private final List<End> ends;
-    private final List<Port> ports;
+    private final List<ProbeEndpoint> ends;
+    private final List<SwarmPort> ports;
     private final String token;
     private final Map<String, Set<String>> came = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> opened = new ConcurrentHashMap<>();
 
-    private PortProbe(List<End> ends, List<Port> ports, String token) {
+    private PortProbe(List<ProbeEndpoint> ends, List<SwarmPort> ports, String token) {
         this.ends = List.copyOf(ends);
         this.ports = List.copyOf(ports);
         this.token = token;
@@ -30,7 +30,7 @@ public final class PortProbe {
      *
      * @param token a word of this run, by which what it sends is known
      */
-    public static List<Wire> between(List<End> ends, List<Port> ports, String token) throws InterruptedException {
+    public static List<Wire> between(List<ProbeEndpoint> ends, List<SwarmPort> ports, String token) throws InterruptedException {
         List<Wire> wires = new PortProbe(ends, ports, token).probe();
         if (wires.stream().noneMatch(PortProbe::blocked)) {
             return wires;
@@ -50,7 +50,7 @@ public final class PortProbe {
 
     private List<Wire> probe() throws InterruptedException {
         List<Thread> all = new ArrayList<>();
-        for (End end : ends) {
+        for (ProbeEndpoint end : ends) {
             List<String> numbers = ports.stream()
                     .map(port -> Integer.toString(port.number()))
                     .distinct()
@@ -72,9 +72,9 @@ public final class PortProbe {
             each.join();
         }
         List<Wire> wires = new ArrayList<>();
-        for (End from : ends) {
-            for (End to : ends) {
-                for (Port port : ports) {
+        for (ProbeEndpoint from : ends) {
+            for (ProbeEndpoint to : ends) {
+                for (SwarmPort port : ports) {
                     if (!from.equals(to) && (to.manager() || !port.managers())) {
                         wires.add(new Wire(from.name(), to.name(), port, state(from, to, port)));
                     }
@@ -84,8 +84,8 @@ public final class PortProbe {
         return wires;
     }
 
-    private Thread start(End end, Command command, Map<String, Set<String>> lines) {
-        Looking host = end.looking();
+    private Thread start(ProbeEndpoint end, Command command, Map<String, Set<String>> lines) {
+        ReadOnlyConnection host = end.looking();
         return Thread.ofVirtual().name("probe " + end.name()).start(() -> {
             try {
                 lines.put(end.name(), host.look(command).out().lines().collect(Collectors.toSet()));
@@ -98,7 +98,7 @@ public final class PortProbe {
         });
     }
 
-    private Wire.State state(End from, End to, Port port) {
+    private Wire.State state(ProbeEndpoint from, ProbeEndpoint to, SwarmPort port) {
         Set<String> seen = came.getOrDefault(to.name(), Set.of());
         boolean connected = opened.getOrDefault(from.name(), Set.of()).contains("open " + target(to, port));
         boolean arrived = port.protocol().equals("tcp")
@@ -113,13 +113,13 @@ public final class PortProbe {
     }
 
     /** Whether somebody came whom nobody knows: it may be one of the hosts, whose address was translated on the way. */
-    private boolean stranger(String line, Port port) {
+    private boolean stranger(String line, SwarmPort port) {
         String head = "tcp " + port.number() + " ";
         return line.startsWith(head)
                 && ends.stream().noneMatch(end -> end.own().contains(line.substring(head.length())));
     }
 
-    private static String target(End to, Port port) {
+    private static String target(ProbeEndpoint to, SwarmPort port) {
         return port.protocol() + "/" + to.address() + "/" + port.number();
     }
 }

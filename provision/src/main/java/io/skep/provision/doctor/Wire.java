@@ -3,7 +3,7 @@ package io.skep.provision.doctor;
 import java.util.Optional;
 
 /** Whether a port of one host is reached from another. */
-public record Wire(String from, String to, Port port, State state) {
+public record Wire(String from, String to, SwarmPort port, State state) {
 
     /** What the probe found. */
     public enum State {

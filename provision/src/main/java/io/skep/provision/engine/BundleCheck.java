@@ -1,17 +1,20 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.PinnedSpec;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Pinned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
-import io.skep.plans.text.Diagnostic;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.bundle.Architecture;
 import io.skep.provision.bundle.Bundle;
+import io.skep.provision.engine.installer.registry.BundledEngine;
+import io.skep.provision.engine.installer.registry.EngineSources;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,23 +22,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** Whether the bundle that an engine needs is there, whole and for such a host: told while planning, before anything is changed. */
-record BundleCheck(Window window, Entries exact, Path file) {
+record BundleCheck(ReadContext window, Entries exact, Path file) {
 
     /** What is wanted, as the bundle says it, and what is wrong with that where anything of it is needed now. */
-    static Pinned pinned(Window window, Resource wanted, Target target, Seen seen) throws InterruptedException {
+    static PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
         Optional<String> file = BundledEngine.file(wanted.spec());
         if (file.isEmpty()) {
-            return Pinned.NOTHING;
+            return PinnedSpec.NOTHING;
         }
         Entries exact = BundledEngine.exactly(window.folder(), wanted.spec(), target.recorded());
         Entries said = Entries.NONE
                 .with(BundledEngine.WORD, exact.get(BundledEngine.WORD))
                 .with(EngineSpec.PRELOAD, exact.get(EngineSpec.PRELOAD));
         if (BundledEngine.known(exact) && there(exact, seen)) {
-            return new Pinned(said, List.of());
+            return new PinnedSpec(said, List.of());
         }
         String told = wanted.address() + (wanted.place().isEmpty() ? "" : " (" + wanted.place() + ")");
-        return new Pinned(
+        return new PinnedSpec(
                 said,
                 new BundleCheck(window, exact, window.folder().resolve(file.get()))
                                 .problem(wanted.address().as("host"))
@@ -45,8 +48,8 @@ record BundleCheck(Window window, Entries exact, Path file) {
                                 .toList());
     }
 
-    private static boolean there(Entries exact, Seen seen) {
-        return seen instanceof Seen.Present(Entries values, Entries _)
+    private static boolean there(Entries exact, Observed seen) {
+        return seen instanceof Observed.Present(Entries values, Entries _)
                 && values.get(BundledEngine.WORD).equals(exact.get(BundledEngine.WORD))
                 && Values.textsOf(values, EngineSpec.PRELOAD).containsAll(Values.textsOf(exact, EngineSpec.PRELOAD));
     }
@@ -57,7 +60,7 @@ record BundleCheck(Window window, Entries exact, Path file) {
             if (BundledEngine.installs(exact) && bundle.contents().engine().isEmpty()) {
                 return Optional.of(file + " has images only, and no engine that could be installed");
             }
-            return window.seen(host) instanceof Seen.Present
+            return window.seen(host) instanceof Observed.Present
                     ? unfit(bundle.contents().architecture(), HostFacts.of(window.look(host)))
                     : Optional.empty();
         } catch (IOException broken) {

@@ -2,13 +2,17 @@ package io.skep.provision.engine;
 
 import static io.skep.plans.schema.Attribute.optional;
 
-import io.skep.plans.resource.Resource;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.Range;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
+import io.skep.plans.text.SourceRange;
+import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.spec.EngineSource;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.KnownBadVersions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -149,12 +153,12 @@ public final class EngineBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(Item item) {
+    public List<Resource> resources(EvaluatedBlock item) {
         EngineSpecReader.problems(item.body())
                 .forEach(problem -> item.problems()
                         .error("Wrong engine settings", item.address() + ": " + problem + ".", item.place()));
-        Range version = item.written().getOrDefault(EngineSpec.VERSION, item.place());
-        KnownBad.warning(item.address(), item.body(), version).ifPresent(item.problems()::add);
+        SourceRange version = item.written().getOrDefault(EngineSpec.VERSION, item.place());
+        KnownBadVersions.warning(item.address(), item.body(), version).ifPresent(item.problems()::add);
         return List.of();
     }
 }

@@ -3,15 +3,17 @@ package io.skep.provision.engine;
 
 
 
-import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.RemoteException;
-import tools.jackson.databind.node.ObjectNode;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.DaemonSettings;
+import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.daemon.ServiceDropIn;
+import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.tls.ServerCertificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +22,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Builds an engine's spec from its block and its profile, and validates it beyond the schema. Pure. */
-final class EngineSpecReader {
+public final class EngineSpecReader {
     private static final Set<String> NAMES = names();
 
     private EngineSpecReader() {}
 
     /** What is written in the block over what its profile says; maps by key. What neither says is absent. */
-    static Entries of(Entries body) {
+    public static Entries of(Entries body) {
         Entries profile = Values.entriesOf(body, EngineSpec.PROFILE);
         TreeMap<String, Value> spec = new TreeMap<>();
         for (String name : NAMES) {
@@ -51,7 +54,7 @@ final class EngineSpecReader {
     }
 
     /** What is wrong with a block beyond its schema. */
-    static List<String> problems(Entries body) {
+    public static List<String> problems(Entries body) {
         List<String> problems = new ArrayList<>();
         Value profile = Values.revealed(body.get(EngineSpec.PROFILE));
         if (!(profile instanceof Nothing) && !(profile instanceof Entries)) {
@@ -75,8 +78,8 @@ final class EngineSpecReader {
                         + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
             }
         }
-        problems.addAll(SourceProblems.of(spec));
-        problems.addAll(TlsProblems.of(spec));
+        problems.addAll(SourceValidator.of(spec));
+        problems.addAll(TlsValidator.of(spec));
         problems.addAll(Rootless.problems(spec));
         Values.textsOf(spec, EngineSpec.USERS).stream()
                 .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))

@@ -1,13 +1,27 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.DaemonSettings;
+import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.EngineVersion;
+import io.skep.provision.engine.step.ChangeEngineUser;
+import io.skep.provision.engine.step.ConfigureDrainedEngine;
+import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.engine.step.PatchSystem;
+import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.UnconfigureEngine;
+import io.skep.provision.engine.step.UninstallEngine;
+import io.skep.provision.engine.step.UpdateDockerGroup;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +30,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** From a change of an engine to the acts that carry it out. Pure. */
-final class EngineSteps {
+public final class EngineSteps {
 
     /** Hosts of this driver were there before and stay when they are let go; all others are destroyed with what is on them. */
     private static final String STAYING = "generic";
@@ -39,7 +53,7 @@ final class EngineSteps {
 
     private EngineSteps() {}
 
-    static List<Step> of(Change change, Planned planned) {
+    static List<Step> of(Change change, PlanContext planned) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
             case Change.Create(Address address, Entries after, boolean _) ->
@@ -55,7 +69,7 @@ final class EngineSteps {
     }
 
     /** The attribute that a difference is in, or is. */
-    static String attribute(Difference difference) {
+    public static String attribute(Difference difference) {
         return difference.path().split("[.\\[]", 2)[0];
     }
 
@@ -99,7 +113,7 @@ final class EngineSteps {
     }
 
     /** Whether removing this difference restarts a running engine. */
-    static boolean restarts(Difference difference) {
+    public static boolean restarts(Difference difference) {
         return switch (part(attribute(difference))) {
             case PROGRAMS, SYSTEM -> true;
             case SETTINGS ->
@@ -146,18 +160,18 @@ final class EngineSteps {
         Entries users = Entries.NONE.with(EngineSpec.USERS, spec.get(EngineSpec.USERS));
         Entries admitted = Entries.NONE.with(EngineSpec.USERS, before.get(EngineSpec.USERS));
         if (parts.contains(Part.USERS) && !(users.equals(Entries.NONE) && admitted.equals(Entries.NONE))) {
-            steps.add(new AdmitUsers(address, users, admitted));
+            steps.add(new UpdateDockerGroup(address, users, admitted));
         }
         return steps;
     }
 
     /** The part in a swarm that is seen to after the engine, which then takes tasks again and tells what went wrong. */
-    private static String followed(Planned planned, Address address) {
+    private static String followed(PlanContext planned, Address address) {
         Address node = address.as("node");
         boolean stands = planned.change(node) instanceof Change.Update
                 || (planned.change(node) instanceof Change.Create create
                         && create.resumed()
-                        && planned.seen(node) instanceof Seen.Present);
+                        && planned.seen(node) instanceof Observed.Present);
         return stands ? node.toString() : "";
     }
 
@@ -165,9 +179,9 @@ final class EngineSteps {
      * The version that an upgrade can be taken back to: the one that is recorded, where an earlier run may have brought the other one here
      * already, else the one that runs. Empty where it is no other than the wanted one.
      */
-    private static String former(Planned planned, Change.Update update) {
+    private static String former(PlanContext planned, Change.Update update) {
         Address address = update.address();
-        Entries outputs = planned.seen(address) instanceof Seen.Present(Entries _, Entries seen) ? seen : Entries.NONE;
+        Entries outputs = planned.seen(address) instanceof Observed.Present(Entries _, Entries seen) ? seen : Entries.NONE;
         Optional<String> begun = planned.begun(address)
                 ? Values.textOf(outputs, EngineOutputs.FORMER).filter(text -> !text.isEmpty())
                 : Optional.empty();
@@ -180,10 +194,10 @@ final class EngineSteps {
                 .orElse("");
     }
 
-    private static List<Step> removing(Address address, Entries before, Planned planned) {
+    private static List<Step> removing(Address address, Entries before, PlanContext planned) {
         Address host = address.as("host");
         boolean reached =
-                planned.seen(host) instanceof Seen.Present && !(planned.seen(address) instanceof Seen.Unreachable);
+                planned.seen(host) instanceof Observed.Present && !(planned.seen(address) instanceof Observed.Unreachable);
         if (!reached || !stays(planned, host)) {
             return List.of();
         }
@@ -192,7 +206,7 @@ final class EngineSteps {
         return uninstalls ? List.of(unconfigure, new UninstallEngine(address, before)) : List.of(unconfigure);
     }
 
-    private static boolean stays(Planned planned, Address host) {
+    private static boolean stays(PlanContext planned, Address host) {
         return switch (planned.change(host)) {
             case Change.Delete(Address _, Entries before, String _) -> staying(before);
             case Change.Replace replace -> staying(replace.before());
@@ -204,7 +218,7 @@ final class EngineSteps {
         return Values.textOf(host, "driver").filter(STAYING::equals).isPresent();
     }
 
-    private static Entries seen(Planned planned, Address address) {
-        return planned.seen(address) instanceof Seen.Present(Entries values, Entries _) ? values : Entries.NONE;
+    private static Entries seen(PlanContext planned, Address address) {
+        return planned.seen(address) instanceof Observed.Present(Entries values, Entries _) ? values : Entries.NONE;
     }
 }

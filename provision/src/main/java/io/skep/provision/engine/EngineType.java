@@ -1,25 +1,39 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PinnedSpec;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Pinned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Range;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.archive.ArchiveType;
-import io.skep.provision.tls.Authority;
+import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.Rootless;
+import io.skep.provision.engine.installer.registry.BundledEngine;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.KnownBadVersions;
+import io.skep.provision.engine.step.ChangeEngineUser;
+import io.skep.provision.engine.step.ConfigureDrainedEngine;
+import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.engine.step.PatchSystem;
+import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.UnconfigureEngine;
+import io.skep.provision.engine.step.UninstallEngine;
+import io.skep.provision.engine.step.UpdateDockerGroup;
 import io.skep.provision.tls.AuthorityType;
+import io.skep.provision.tls.CertificateAuthority;
 import io.skep.provision.tls.ServerCertificate;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +62,13 @@ public final class EngineType implements ResourceType {
             Address hostAddress,
             Entries engineBody,
             SortedSet<Address> needs,
-            Range place,
-            Range version,
+            SourceRange place,
+            SourceRange version,
             Diagnostics problems) {
         for (String problem : EngineSpecReader.problems(engineBody)) {
             problems.error("Wrong engine settings", hostAddress + ": " + problem + ".", place);
         }
-        KnownBad.warning(hostAddress, engineBody, version).ifPresent(problems::add);
+        KnownBadVersions.warning(hostAddress, engineBody, version).ifPresent(problems::add);
         TreeSet<Address> all = new TreeSet<>(needs);
         all.add(hostAddress);
         return new Resource(hostAddress.as(KIND), EngineSpecReader.of(engineBody), all, place.toString());
@@ -70,7 +84,7 @@ public final class EngineType implements ResourceType {
             return engine;
         }
         TreeSet<Address> needs = new TreeSet<>(engine.needs());
-        needs.add(Authority.ADDRESS);
+        needs.add(CertificateAuthority.ADDRESS);
         Entries known = rotation.isEmpty() ? tls : tls.with(EngineSpec.ROTATION, Values.text(rotation.get()));
         return new Resource(engine.address(), engine.spec().with(EngineSpec.TLS, known), needs, engine.place());
     }
@@ -92,7 +106,7 @@ public final class EngineType implements ResourceType {
      *
      * @param place where its options are written, or its block
      */
-    public static void checkMember(Resource engine, Range place, Diagnostics problems) {
+    public static void checkMember(Resource engine, SourceRange place, Diagnostics problems) {
         Entries options = Values.entriesOf(engine.spec(), "options");
         if (Values.boolOf(options, "live-restore").orElse(false)) {
             Address host = engine.address().as("host");
@@ -128,18 +142,18 @@ public final class EngineType implements ResourceType {
 
     /** An engine that is there and does not answer is seen, with {@code running = false}: it is never taken for missing. */
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
-        return new EngineLook(window, BundledEngine.exactly(window.folder(), target)).look();
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+        return new EngineRefresher(window, BundledEngine.exactly(window.folder(), target)).look();
     }
 
     /** Says what is in the bundle that is asked for, and which leftover settings a first installation overwrites. */
     @Override
-    public Pinned pinned(Window window, Resource wanted, Target target, Seen seen) throws InterruptedException {
-        Pinned bundle = BundleCheck.pinned(window, wanted, target, seen);
-        if (!(seen instanceof Seen.Absent) || target.recorded().isPresent()) {
+    public PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
+        PinnedSpec bundle = BundleCheck.pinned(window, wanted, target, seen);
+        if (!(seen instanceof Observed.Absent) || target.recorded().isPresent()) {
             return bundle;
         }
-        return new Pinned(
+        return new PinnedSpec(
                 bundle.exactly(),
                 Stream.concat(bundle.said().stream(), OverwrittenSettings.ofLeftoverFile(window, wanted).stream())
                         .toList());
@@ -147,19 +161,19 @@ public final class EngineType implements ResourceType {
 
     /** An engine that somebody installed: the one of its host, whatever is typed for it. */
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(look(window, target));
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return EngineSteps.of(change, planned);
     }
 
     /** An archive that is made anew may hold other images than those that were loaded, and another authority signs other certificates. */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
-        if (need.address().equals(Authority.ADDRESS)) {
+        if (need.address().equals(CertificateAuthority.ADDRESS)) {
             return wanted.get(EngineSpec.TLS) instanceof Entries && AuthorityType.changesTrust(need)
                     ? List.of(new Difference(
                             EngineSpec.TLS + "." + EngineSpec.CERTIFICATE,
@@ -205,7 +219,7 @@ public final class EngineType implements ResourceType {
                 "UninstallEngine",
                 UninstallEngine.class,
                 "AdmitUsers",
-                AdmitUsers.class,
+                UpdateDockerGroup.class,
                 "ChangeEngineUser",
                 ChangeEngineUser.class,
                 "UnconfigureEngine",

@@ -1,23 +1,29 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Differ;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.state.form.SecretDigest;
-import io.skep.plans.text.Diagnostic;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
+import io.skep.provision.engine.daemon.DaemonSettings;
+import io.skep.provision.engine.daemon.EngineFiles;
+import io.skep.provision.engine.daemon.Hardening;
+import io.skep.provision.engine.spec.DaemonKeys;
+import io.skep.provision.engine.spec.EngineSpec;
+import io.skep.provision.engine.spec.JsonValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** The settings of a host's owner that the first apply replaces. */
-final class OverwrittenSettings {
+public final class OverwrittenSettings {
 
     /** Both sides of a comparison are in clear while planning, so the digest's salt does not matter. */
     private static final Differ DIFFER = new Differ(new SecretDigest(EngineType.KIND));
@@ -28,14 +34,14 @@ final class OverwrittenSettings {
     private OverwrittenSettings() {}
 
     /** The differences that an update would show. The steps treat what was observed as if it were in the state, and so does this. */
-    static List<Difference> differences(Entries desired, Entries observed) {
+    public static List<Difference> differences(Entries desired, Entries observed) {
         return DIFFER.differences(EngineBlock.RESOURCE, desired, observed, observed);
     }
 
     /** The warning for a host that has no engine, but a {@code daemon.json}. */
-    static Optional<Diagnostic> ofLeftoverFile(Window window, Resource engine) throws InterruptedException {
+    static Optional<Diagnostic> ofLeftoverFile(ReadContext window, Resource engine) throws InterruptedException {
         Address host = engine.address().as("host");
-        if (!(window.seen(host) instanceof Seen.Present)
+        if (!(window.seen(host) instanceof Observed.Present)
                 || Hardening.asked(engine.spec()).entries().isEmpty()) {
             return Optional.empty();
         }
@@ -50,7 +56,7 @@ final class OverwrittenSettings {
     }
 
     /** Lists the values that are lost; empty if the differences only add. */
-    static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
+    public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
                 .filter(each ->
                         !(each.before() instanceof Value.Nothing) && !NO_SETTINGS.contains(EngineSteps.attribute(each)))
@@ -68,7 +74,7 @@ final class OverwrittenSettings {
 
     /** Warnings are stored in saved plans, and nothing marks the owner's values as sensitive. */
     private static String shown(Difference difference, Value value) {
-        String text = ValueText.line(value);
+        String text = ValuePrinter.line(value);
         return !(value instanceof Value.Nothing) && DaemonKeys.mayHoldCredential(difference.path() + " " + text)
                 ? "(sensitive value)"
                 : text;

@@ -1,8 +1,8 @@
 package io.skep.provision.facts;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import java.util.Collections;
 import java.util.Map;
@@ -40,18 +40,18 @@ public record HostFacts(
         boolean cloudInit) {
 
     /** The command that reads them. */
-    public static final Command READING = FactsReading.COMMAND;
+    public static final Command READING = FactsReader.COMMAND;
 
     /** Kept with the connection, which is one for a host in a run, and another for a host that is made anew. */
-    private static final Map<Looking, HostFacts> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<ReadOnlyConnection, HostFacts> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** What that command printed. */
     public static HostFacts parse(String printed) {
-        return FactsReading.parse(printed);
+        return FactsReader.parse(printed);
     }
 
     /** The facts of a host, read the first time they are asked for on this connection: once in a run. */
-    public static HostFacts of(Looking host) throws RemoteException, InterruptedException {
+    public static HostFacts of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         HostFacts known = KNOWN.get(host);
         if (known == null) {
             known = read(host);
@@ -61,17 +61,17 @@ public record HostFacts(
     }
 
     /** To be called after an act that may change them, such as one that installs packages: they are read again when next asked for. */
-    public static void changed(Looking host) {
+    public static void changed(ReadOnlyConnection host) {
         KNOWN.remove(host);
     }
 
-    private static HostFacts read(Looking host) throws RemoteException, InterruptedException {
-        Output output = host.look(FactsReading.COMMAND);
+    private static HostFacts read(ReadOnlyConnection host) throws RemoteException, InterruptedException {
+        CommandResult output = host.look(FactsReader.COMMAND);
         if (!output.ok()) {
             throw new RemoteException(
                     "cannot tell what kind of system this is: " + output.err().strip(), false);
         }
-        return FactsReading.parse(output.out());
+        return FactsReader.parse(output.out());
     }
 
     /** System and version, for people: {@code debian 12}. */

@@ -1,8 +1,8 @@
 package io.skep.provision.fake;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.io.IOException;
@@ -28,18 +28,18 @@ public final class FakeHost implements Connection {
     private final List<Answer> answers = new CopyOnWriteArrayList<>();
     private final List<String> changes = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
-    private final Map<String, Output> detached = new ConcurrentHashMap<>();
+    private final Map<String, CommandResult> detached = new ConcurrentHashMap<>();
     private volatile String silence = "";
 
-    private record Answer(String fragment, Supplier<Output> output) {}
+    private record Answer(String fragment, Supplier<CommandResult> output) {}
 
     /** From now on commands whose line contains the fragment end like this; what was said last counts. */
     public FakeHost answers(String fragment, int exit, String printed) {
-        return answers(fragment, () -> new Output(exit, printed, ""));
+        return answers(fragment, () -> new CommandResult(exit, printed, ""));
     }
 
     /** The same, computed anew each time. */
-    public FakeHost answers(String fragment, Supplier<Output> output) {
+    public FakeHost answers(String fragment, Supplier<CommandResult> output) {
         answers.addFirst(new Answer(fragment, output));
         return this;
     }
@@ -76,7 +76,7 @@ public final class FakeHost implements Connection {
     }
 
     @Override
-    public Output look(Command command) throws RemoteException {
+    public CommandResult look(Command command) throws RemoteException {
         if (command.changes()) {
             throw new IllegalArgumentException("not a reading command: " + command);
         }
@@ -84,7 +84,7 @@ public final class FakeHost implements Connection {
     }
 
     @Override
-    public Output run(Command command) throws RemoteException {
+    public CommandResult run(Command command) throws RemoteException {
         if (command.changes()) {
             changes.add(command.line());
         }
@@ -92,13 +92,13 @@ public final class FakeHost implements Connection {
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines) throws RemoteException {
-        Output kept = detached.get(id);
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException {
+        CommandResult kept = detached.get(id);
         if (kept != null) {
             return kept;
         }
         changes.add("detached " + id + ": " + command.line());
-        Output output = answer(command);
+        CommandResult output = answer(command);
         detached.put(id, output);
         output.out().lines().forEach(lines);
         return output;
@@ -131,13 +131,13 @@ public final class FakeHost implements Connection {
         throw new UnsupportedOperationException("this host has no sockets");
     }
 
-    private Output answer(Command command) throws RemoteException {
+    private CommandResult answer(Command command) throws RemoteException {
         checkSilence();
         return answers.stream()
                 .filter(answer -> command.line().contains(answer.fragment()))
                 .findFirst()
                 .map(answer -> answer.output().get())
-                .orElseGet(() -> new Output(0, "", ""));
+                .orElseGet(() -> new CommandResult(0, "", ""));
     }
 
     private void checkSilence() throws RemoteException {

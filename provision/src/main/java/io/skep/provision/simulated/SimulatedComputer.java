@@ -1,11 +1,11 @@
 package io.skep.provision.simulated;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.provision.archive.ImageArchive;
 import io.skep.provision.audit.SimulatedAudit;
-import io.skep.provision.doctor.SimulatedSight;
-import io.skep.provision.engine.SimulatedEngine;
+import io.skep.provision.doctor.SimulatedInspection;
+import io.skep.provision.engine.simulated.SimulatedEngine;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ public final class SimulatedComputer {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final TreeMap<String, String> files = new TreeMap<>();
-    private final TreeMap<String, Output> detached = new TreeMap<>();
+    private final TreeMap<String, CommandResult> detached = new TreeMap<>();
     private final String facts;
     private final SimulatedEngine engine;
     private boolean diskFull;
@@ -85,21 +85,21 @@ public final class SimulatedComputer {
     }
 
     /** Carries out one of this room's commands; empty for any other. */
-    public synchronized Optional<Output> answer(Command command) {
+    public synchronized Optional<CommandResult> answer(Command command) {
         return command.line().equals(HostFacts.READING.line())
-                ? Optional.of(new Output(0, facts, ""))
-                : SimulatedSight.answer(command, diskFull, engine.version(), engine::swarm)
+                ? Optional.of(new CommandResult(0, facts, ""))
+                : SimulatedInspection.answer(command, diskFull, engine.version(), engine::swarm)
                         .or(() -> SimulatedAudit.answer(command, files, engine.version(), engine::swarm))
                         .or(() -> engine.answer(command));
     }
 
     /** What a detached command of this id left, where it was run already. */
-    public synchronized Optional<Output> left(String id) {
+    public synchronized Optional<CommandResult> left(String id) {
         return Optional.ofNullable(detached.get(id));
     }
 
     /** A detached command of this id has ended. */
-    public synchronized void leave(String id, Output output) {
+    public synchronized void leave(String id, CommandResult output) {
         detached.put(id, output);
     }
 
@@ -141,7 +141,7 @@ public final class SimulatedComputer {
                 .properties()
                 .forEach(each -> detached.put(
                         each.getKey(),
-                        new Output(
+                        new CommandResult(
                                 each.getValue().path("exit").asInt(0),
                                 each.getValue().path("out").asString(""),
                                 "")));

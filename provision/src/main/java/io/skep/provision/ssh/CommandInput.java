@@ -13,15 +13,15 @@ final class CommandInput extends ChannelInput {
 
     private final String host;
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final Preamble stderr;
-    private final Pump complaining;
+    private final PreambleFilter stderr;
+    private final StreamPump complaining;
     private boolean silent = true;
 
     CommandInput(String host, Session.Command command) {
-        super(new Preamble(command.getInputStream()));
-        this.stderr = new Preamble(command.getErrorStream());
+        super(new PreambleFilter(command.getInputStream()));
+        this.stderr = new PreambleFilter(command.getErrorStream());
         this.host = host;
-        this.complaining = Pump.start(stderr, err);
+        this.complaining = StreamPump.start(stderr, err);
     }
 
     @Override

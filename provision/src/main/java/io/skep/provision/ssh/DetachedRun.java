@@ -1,7 +1,7 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -15,7 +15,7 @@ final class DetachedRun {
     /** How the scripts are run: as root; tried again when the connection is lost if {@code out} can begin anew. */
     @FunctionalInterface
     interface Shell {
-        Output run(String shown, String script, OutputStream out, Duration limit)
+        CommandResult run(String shown, String script, OutputStream out, Duration limit)
                 throws RemoteException, InterruptedException;
     }
 
@@ -40,7 +40,7 @@ final class DetachedRun {
         this.output = new LineSplitter(lines);
     }
 
-    Output toTheEnd() throws RemoteException, InterruptedException {
+    CommandResult toTheEnd() throws RemoteException, InterruptedException {
         long end = System.nanoTime() + command.timeout().toNanos();
         start();
         int waited = 0;
@@ -64,7 +64,7 @@ final class DetachedRun {
     }
 
     private void start() throws RemoteException, InterruptedException {
-        Output started = quick(scripts.start(command));
+        CommandResult started = quick(scripts.start(command));
         if (!started.ok()) {
             throw new RemoteException(
                     "cannot start a command on " + host + ": " + started.err().strip(), false);
@@ -88,13 +88,13 @@ final class DetachedRun {
         }
     }
 
-    private Output result(String status) throws RemoteException, InterruptedException {
+    private CommandResult result(String status) throws RemoteException, InterruptedException {
         output.write(quick(scripts.rest(output.count())).out().getBytes(StandardCharsets.UTF_8));
         output.close();
         if (!status.equals("0")) {
             quick(scripts.told());
         }
-        return new Output(Integer.parseInt(status), output.text(), "");
+        return new CommandResult(Integer.parseInt(status), output.text(), "");
     }
 
     private RemoteException broken() throws RemoteException, InterruptedException {
@@ -104,9 +104,9 @@ final class DetachedRun {
                 true);
     }
 
-    private Output quick(String script) throws RemoteException, InterruptedException {
+    private CommandResult quick(String script) throws RemoteException, InterruptedException {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        Output ended = shell.run(command.line(), script, printed, SHORT);
-        return new Output(ended.exit(), printed.toString(StandardCharsets.UTF_8), ended.err());
+        CommandResult ended = shell.run(command.line(), script, printed, SHORT);
+        return new CommandResult(ended.exit(), printed.toString(StandardCharsets.UTF_8), ended.err());
     }
 }

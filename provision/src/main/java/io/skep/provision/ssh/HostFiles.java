@@ -1,5 +1,6 @@
 package io.skep.provision.ssh;
 
+import io.skep.provision.ssh.transport.SshLink;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -27,10 +28,10 @@ public final class HostFiles implements FileTree, AutoCloseable {
     private static final int PIECE = 32 * 1024;
 
     private final String host;
-    private final Link link;
+    private final SshLink link;
     private final SFTPClient client;
 
-    HostFiles(String host, Link link, SFTPClient client) {
+    HostFiles(String host, SshLink link, SFTPClient client) {
         this.host = host;
         this.link = link;
         this.client = client;

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 final class LineSplitter extends OutputStream {
 
     private final ByteArrayOutputStream all = new ByteArrayOutputStream();
-    private final Lines lines;
+    private final LineOutputStream lines;
 
     LineSplitter(Consumer<String> lines) {
-        this.lines = new Lines(lines);
+        this.lines = new LineOutputStream(lines);
     }
 
     @Override

@@ -35,7 +35,7 @@ final class RootShell {
     private static final int LONGEST_WORD = 900;
 
     private static final String MARK = "skep begins here";
-    private static final String ANNOUNCE = "echo " + Preamble.MARKER + "; echo " + Preamble.MARKER + " >&2";
+    private static final String ANNOUNCE = "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
     private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
 
     /** Whether sudo takes the password is its own affair: what it left of the lines before the mark is no input of the command. */
@@ -128,19 +128,19 @@ final class RootShell {
     }
 
     /** Fails unless the {@link #trial} went well: its command cannot fail, so it is sudo that refused, in whatever words. */
-    void checkTrial(Exec.Ended ended) throws RemoteException {
+    void checkTrial(RemoteExec.Ended ended) throws RemoteException {
         check(ended, "sudo on " + host + " does not make " + user + " root with the sudo_password given");
     }
 
     /** Fails if the command did not start: sudo, the login shell or a forced command refused it. */
-    void checkStarted(Exec.Ended ended) throws RemoteException {
+    void checkStarted(RemoteExec.Ended ended) throws RemoteException {
         check(
                 ended,
                 user + " can log in to " + host + " but cannot run commands there (try: ssh " + user + "@ADDRESS "
                         + (user.equals("root") ? "" : "sudo ") + "true). The host answered");
     }
 
-    private void check(Exec.Ended ended, String failure) throws RemoteException {
+    private void check(RemoteExec.Ended ended, String failure) throws RemoteException {
         if (ended.instead().isEmpty()) {
             return;
         }

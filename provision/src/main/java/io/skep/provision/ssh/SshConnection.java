@@ -1,10 +1,14 @@
 package io.skep.provision.ssh;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
+import io.skep.provision.ssh.transport.ConnectionPool;
+import io.skep.provision.ssh.transport.LinkLostException;
+import io.skep.provision.ssh.transport.SessionSlot;
+import io.skep.provision.ssh.transport.SshSessions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,19 +34,19 @@ final class SshConnection implements Connection {
 
     private final String host;
     private final RootShell shell;
-    private final HostLinks links;
-    private final Sessions sessions;
-    private final Dialer dialer;
+    private final ConnectionPool links;
+    private final SshSessions sessions;
+    private final SocketDialer dialer;
     private final ReentrantLock sudoTrial = new ReentrantLock();
     private boolean sudoTried;
     private Optional<RemoteException> sudoRefused = Optional.empty();
 
-    SshConnection(RootShell shell, HostLinks links) {
+    SshConnection(RootShell shell, ConnectionPool links) {
         this.host = shell.host();
         this.shell = shell;
         this.links = links;
-        this.sessions = new Sessions(host, links);
-        this.dialer = new Dialer(host, shell, links, sessions);
+        this.sessions = new SshSessions(host, links);
+        this.dialer = new SocketDialer(host, shell, links, sessions);
     }
 
     /** Opens the connection now, waiting for a host that is still booting. */
@@ -62,20 +66,20 @@ final class SshConnection implements Connection {
             }
             if (!sudoTried) {
                 InputStream password = new ByteArrayInputStream(shell.trialInput());
-                try (Slot slot = sessions.forCommand()) {
-                    refuse(new Exec(host, "sudo", shell.trial(), password, OutputStream.nullOutputStream(), USUAL)
+                try (SessionSlot slot = sessions.forCommand()) {
+                    refuse(new RemoteExec(host, "sudo", shell.trial(), password, OutputStream.nullOutputStream(), USUAL)
                             .in(slot));
                     sudoTried = true;
                 }
             }
-        } catch (LinkLost lost) {
+        } catch (LinkLostException lost) {
             throw new RemoteException("the connection to " + host + " was lost", true, lost);
         } finally {
             sudoTrial.unlock();
         }
     }
 
-    private void refuse(Exec.Ended ended) throws RemoteException {
+    private void refuse(RemoteExec.Ended ended) throws RemoteException {
         try {
             shell.checkTrial(ended);
         } catch (RemoteException refused) {
@@ -87,7 +91,7 @@ final class SshConnection implements Connection {
     }
 
     @Override
-    public Output look(Command command) throws RemoteException, InterruptedException {
+    public CommandResult look(Command command) throws RemoteException, InterruptedException {
         if (command.changes()) {
             throw new IllegalArgumentException("not a reading command: " + command);
         }
@@ -95,17 +99,17 @@ final class SshConnection implements Connection {
     }
 
     @Override
-    public Output run(Command command) throws RemoteException, InterruptedException {
+    public CommandResult run(Command command) throws RemoteException, InterruptedException {
         byte[] input = command.input().orElse(new byte[0]);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Exec.Ended ended = exec(
+        RemoteExec.Ended ended = exec(
                 command.line(),
                 LocalEngine.SELECTED + "\n" + command.line(),
                 () -> new ByteArrayInputStream(input),
                 out,
                 command.timeout(),
                 command.changes() ? 1 : TRIES);
-        return new Output(ended.exit(), out.toString(StandardCharsets.UTF_8), ended.err());
+        return new CommandResult(ended.exit(), out.toString(StandardCharsets.UTF_8), ended.err());
     }
 
     @Override
@@ -113,23 +117,23 @@ final class SshConnection implements Connection {
             throws RemoteException, InterruptedException {
         String line = shell.line(command.line());
         InputStream input = shell.fed(new ByteArrayInputStream(command.input().orElse(new byte[0])));
-        try (Slot slot = sessions.forCommand();
-                Lines printed = new Lines(out);
-                Lines complained = new Lines(err)) {
-            Exec.Ended ended =
-                    new Exec(host, command.line(), line, input, printed, command.timeout()).in(slot, complained);
+        try (SessionSlot slot = sessions.forCommand();
+                LineOutputStream printed = new LineOutputStream(out);
+                LineOutputStream complained = new LineOutputStream(err)) {
+            RemoteExec.Ended ended =
+                    new RemoteExec(host, command.line(), line, input, printed, command.timeout()).in(slot, complained);
             shell.checkStarted(ended);
             if (!ended.err().isEmpty()) {
                 err.accept(ended.err());
             }
             return ended.exit();
-        } catch (LinkLost lost) {
+        } catch (LinkLostException lost) {
             throw lost(command.line(), lost);
         }
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines)
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines)
             throws RemoteException, InterruptedException {
         return new DetachedRun(host, this::script, id, command, lines).toTheEnd();
     }
@@ -137,7 +141,7 @@ final class SshConnection implements Connection {
     @Override
     public Optional<byte[]> download(String path) throws RemoteException, InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Output ended = script("read " + path, FileScripts.read(path), out, USUAL);
+        CommandResult ended = script("read " + path, FileScripts.read(path), out, USUAL);
         if (ended.exit() == FileScripts.NO_FILE) {
             return Optional.empty();
         }
@@ -180,37 +184,37 @@ final class SshConnection implements Connection {
         Duration limit = USUAL.plusSeconds(size / SLOWEST_BYTES_PER_SECOND);
         String script = FileScripts.write(path, mode, size);
         for (int attempt = 1; ; attempt++) {
-            Exec.Ended ended = exec("write " + path, script, content, new ByteArrayOutputStream(), limit, TRIES);
+            RemoteExec.Ended ended = exec("write " + path, script, content, new ByteArrayOutputStream(), limit, TRIES);
             // Nothing has taken the file's place, so it may be sent again.
             if (ended.exit() != FileScripts.BROKE_OFF || attempt >= TRIES) {
                 String why =
                         ended.unsent().map(cause -> ": " + cause.getMessage()).orElse("");
                 checked(
                         "cannot write " + path,
-                        new Output(ended.exit(), "", ended.err().strip() + why));
+                        new CommandResult(ended.exit(), "", ended.err().strip() + why));
                 return;
             }
         }
     }
 
     /** Runs a script that may be run twice; it is, when the connection breaks and what was printed can be taken back. */
-    private Output script(String shown, String script, OutputStream out, Duration limit)
+    private CommandResult script(String shown, String script, OutputStream out, Duration limit)
             throws RemoteException, InterruptedException {
         int tries = out instanceof ByteArrayOutputStream ? TRIES : 1;
-        Exec.Ended ended = exec(shown, script, InputStream::nullInputStream, out, limit, tries);
-        return new Output(ended.exit(), "", ended.err());
+        RemoteExec.Ended ended = exec(shown, script, InputStream::nullInputStream, out, limit, tries);
+        return new CommandResult(ended.exit(), "", ended.err());
     }
 
-    private Exec.Ended exec(String shown, String script, Source input, OutputStream out, Duration limit, int tries)
+    private RemoteExec.Ended exec(String shown, String script, Source input, OutputStream out, Duration limit, int tries)
             throws RemoteException, InterruptedException {
         String line = shell.line(script);
         for (int attempt = 1; ; attempt++) {
-            try (Slot slot = sessions.forCommand();
+            try (SessionSlot slot = sessions.forCommand();
                     InputStream in = input.open()) {
-                Exec.Ended ended = new Exec(host, shown, line, shell.fed(in), out, limit).in(slot);
+                RemoteExec.Ended ended = new RemoteExec(host, shown, line, shell.fed(in), out, limit).in(slot);
                 shell.checkStarted(ended);
                 return ended;
-            } catch (LinkLost lost) {
+            } catch (LinkLostException lost) {
                 if (attempt >= tries) {
                     throw lost(shown, lost);
                 }
@@ -223,12 +227,12 @@ final class SshConnection implements Connection {
         }
     }
 
-    private RemoteException lost(String shown, LinkLost lost) {
+    private RemoteException lost(String shown, LinkLostException lost) {
         return new RemoteException(
                 "the connection to " + host + " was lost while this ran there: " + shown, true, lost);
     }
 
-    private void checked(String failure, Output ended) throws RemoteException {
+    private void checked(String failure, CommandResult ended) throws RemoteException {
         if (!ended.ok()) {
             throw new RemoteException(
                     failure + " on " + host + ": " + ended.err().strip(), false);

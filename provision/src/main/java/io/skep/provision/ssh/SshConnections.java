@@ -5,6 +5,12 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.Jump;
 import io.skep.plans.remote.RemoteException;
+import io.skep.provision.ssh.auth.LoginMethods;
+import io.skep.provision.ssh.auth.SafeAlgorithms;
+import io.skep.provision.ssh.transport.ConnectionPool;
+import io.skep.provision.ssh.transport.JumpTunnel;
+import io.skep.provision.ssh.transport.SshConnector;
+import io.skep.provision.ssh.transport.SshLink;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,9 +28,9 @@ public final class SshConnections implements AutoCloseable {
 
     private record Key(String host, Endpoint endpoint) {}
 
-    private record Kept(SshConnection connection, HostLinks links) {}
+    private record Kept(SshConnection connection, ConnectionPool links) {}
 
-    private final Login.UserKeys userKeys;
+    private final LoginMethods.UserKeys userKeys;
     private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
 
     /** Connections of this process; keys come from files or from the agent that listens at {@code agentSocket}. */
@@ -34,7 +40,7 @@ public final class SshConnections implements AutoCloseable {
 
     /** The same, also with ssh's default identity files in {@code home}. */
     SshConnections(Optional<Path> agentSocket, Optional<Path> home) {
-        this.userKeys = new Login.UserKeys(agentSocket, home);
+        this.userKeys = new LoginMethods.UserKeys(agentSocket, home);
     }
 
     /** Connections that use the agent of the environment, {@code SSH_AUTH_SOCK}, where there is one, and ssh's default identity files. */
@@ -75,7 +81,7 @@ public final class SshConnections implements AutoCloseable {
     /** The files of a host; the same connection carries them. Closed by the caller. */
     public HostFiles files(String host, Endpoint endpoint, Duration patience)
             throws RemoteException, InterruptedException {
-        Link link = kept.computeIfAbsent(new Key(host, endpoint), this::prepared)
+        SshLink link = kept.computeIfAbsent(new Key(host, endpoint), this::prepared)
                 .links
                 .forCommands(patience);
         link.slots().acquire();
@@ -104,14 +110,14 @@ public final class SshConnections implements AutoCloseable {
     }
 
     private Kept prepared(Key key) {
-        Jumps jumps = new Jumps(key.host, key.endpoint, this::linksOf);
-        Opener opener = new Opener(jumps, algorithms(key.endpoint), userKeys);
-        HostLinks links = new HostLinks(opener);
+        JumpTunnel jumps = new JumpTunnel(key.host, key.endpoint, this::linksOf);
+        SshConnector opener = new SshConnector(jumps, algorithms(key.endpoint), userKeys);
+        ConnectionPool links = new ConnectionPool(opener);
         return new Kept(new SshConnection(new RootShell(key.host, key.endpoint), links), links);
     }
 
     /** A jump that is a host of the topology shares that one's connection. */
-    private HostLinks linksOf(Jump.Machine jump) {
+    private ConnectionPool linksOf(Jump.Machine jump) {
         return kept.computeIfAbsent(new Key(jump.name(), jump.endpoint()), this::prepared).links;
     }
 

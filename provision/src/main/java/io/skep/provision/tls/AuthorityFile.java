@@ -40,23 +40,23 @@ record AuthorityFile(Path ownFolder) {
     }
 
     /** What is kept; empty where there is no file. */
-    Optional<Authority> read() {
+    Optional<CertificateAuthority> read() {
         return PrivateFiles.read(path()).map(this::read);
     }
 
-    private Authority read(String text) {
+    private CertificateAuthority read(String text) {
         try {
             JsonNode file = JSON.readTree(text);
-            List<Root> former = new ArrayList<>();
+            List<CaCertificate> former = new ArrayList<>();
             for (JsonNode each : file.path(FORMER)) {
                 former.add(root(each));
             }
-            return new Authority(
+            return new CertificateAuthority(
                     root(file),
                     former,
-                    Instant.parse(file.path(Authority.SINCE).asString("")),
-                    file.path(Authority.ROTATED).asString(""),
-                    file.path(Authority.AFTER).asString(""));
+                    Instant.parse(file.path(CertificateAuthority.SINCE).asString("")),
+                    file.path(CertificateAuthority.ROTATED).asString(""),
+                    file.path(CertificateAuthority.AFTER).asString(""));
         } catch (JacksonException
                 | CertificateException
                 | IOException
@@ -69,25 +69,25 @@ record AuthorityFile(Path ownFolder) {
         }
     }
 
-    private static Root root(JsonNode node) throws CertificateException, IOException {
+    private static CaCertificate root(JsonNode node) throws CertificateException, IOException {
         X509Certificate certificate =
-                Pem.certificates(node.path(Authority.CERTIFICATE).asString("")).getFirst();
+                Pem.certificates(node.path(CertificateAuthority.CERTIFICATE).asString("")).getFirst();
         String key = node.path(KEY).asString("");
-        return new Root(certificate, key.isEmpty() ? Optional.empty() : Optional.of(Pem.key(key)));
+        return new CaCertificate(certificate, key.isEmpty() ? Optional.empty() : Optional.of(Pem.key(key)));
     }
 
-    void write(Authority authority) {
+    void write(CertificateAuthority authority) {
         ObjectNode file = put(JSON.createObjectNode(), authority.root());
-        file.put(Authority.SINCE, authority.since().toString());
-        file.put(Authority.ROTATED, authority.rotated());
-        file.put(Authority.AFTER, authority.after());
+        file.put(CertificateAuthority.SINCE, authority.since().toString());
+        file.put(CertificateAuthority.ROTATED, authority.rotated());
+        file.put(CertificateAuthority.AFTER, authority.after());
         ArrayNode former = file.putArray(FORMER);
         authority.former().forEach(each -> put(former.addObject(), each));
         PrivateFiles.write(path(), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(file) + "\n");
     }
 
-    private static ObjectNode put(ObjectNode node, Root root) {
-        node.put(Authority.CERTIFICATE, Pem.of(root.certificate()));
+    private static ObjectNode put(ObjectNode node, CaCertificate root) {
+        node.put(CertificateAuthority.CERTIFICATE, Pem.of(root.certificate()));
         root.key().ifPresent(key -> node.put(KEY, Pem.of(key)));
         return node;
     }

@@ -3,7 +3,7 @@ package io.skep.provision.tls;
 import static io.skep.plans.schema.Attribute.optional;
 
 import io.skep.plans.schema.Attribute;
-import io.skep.plans.schema.DurationText;
+import io.skep.plans.schema.DurationSyntax;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value;
@@ -85,7 +85,7 @@ final class AuthoritySpec {
     /** A duration in a spec. */
     static Duration duration(Entries spec, String name, Duration otherwise) {
         return Values.textOf(spec, name)
-                .flatMap(DurationText::nanoseconds)
+                .flatMap(DurationSyntax::nanoseconds)
                 .map(nanos -> Duration.of(nanos, ChronoUnit.NANOS))
                 .orElse(otherwise);
     }

@@ -1,13 +1,13 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -42,31 +42,31 @@ public final class AuthorityType implements ResourceType {
 
     @Override
     public List<String> outputs() {
-        return List.of(Authority.CERTIFICATE, Authority.BUNDLE, Authority.EXPIRES);
+        return List.of(CertificateAuthority.CERTIFICATE, CertificateAuthority.BUNDLE, CertificateAuthority.EXPIRES);
     }
 
     /** One that is recorded is there, also where this machine does not have its keys: then nothing can be signed here. */
     @Override
-    public Seen look(Window window, Target target) {
-        Optional<Authority> authority = Authority.of(window, target.outputs());
+    public Observed look(ReadContext window, RefreshTarget target) {
+        Optional<CertificateAuthority> authority = CertificateAuthority.of(window, target.outputs());
         return authority.isEmpty()
-                ? new Seen.Absent()
-                : new Seen.Present(
-                        new AuthoritySight(authority.get(), target, window.now()).values(),
+                ? new Observed.Absent()
+                : new Observed.Present(
+                        new ObservedAuthority(authority.get(), target, window.now()).values(),
                         authority.get().outputs());
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new MakeAuthority(create.address(), create.after()));
-            case Change.Update update -> List.of(new MakeAuthority(update.address(), update.after()));
+            case Change.Create create -> List.of(new CreateAuthority(create.address(), create.after()));
+            case Change.Update update -> List.of(new CreateAuthority(update.address(), update.after()));
             case Change.Delete delete -> List.of(new RemoveAuthority(delete.address()));
             case Change.Replace replace -> {
                 List<Step> both = new ArrayList<>();
                 both.add(new RemoveAuthority(replace.address()));
-                both.add(new MakeAuthority(replace.address(), replace.after()));
+                both.add(new CreateAuthority(replace.address(), replace.after()));
                 yield both;
             }
         };
@@ -83,8 +83,8 @@ public final class AuthorityType implements ResourceType {
     }
 
     /** Whether it can sign once a change is carried out. */
-    static boolean signs(Seen seen, Change change) {
-        boolean here = !(seen instanceof Seen.Present(Entries values, Entries _))
+    static boolean signs(Observed seen, Change change) {
+        boolean here = !(seen instanceof Observed.Present(Entries values, Entries _))
                 || Values.boolOf(values, AuthoritySpec.SIGNS).orElse(true);
         boolean keyComes = change instanceof Change.Update update
                 && update.differences().stream()
@@ -99,13 +99,13 @@ public final class AuthorityType implements ResourceType {
             case Change.Update update ->
                 update.differences().stream()
                         .anyMatch(each -> !UNTOUCHED.contains(each.path())
-                                && !each.before().equals(AuthoritySight.SETTLED));
+                                && !each.before().equals(ObservedAuthority.SETTLED));
             case Change.NoOp _, Change.Delete _, Change.Forget _ -> false;
         };
     }
 
     @Override
     public Map<String, Class<? extends Step>> acts() {
-        return Map.of("MakeAuthority", MakeAuthority.class, "RemoveAuthority", RemoveAuthority.class);
+        return Map.of("MakeAuthority", CreateAuthority.class, "RemoveAuthority", RemoveAuthority.class);
     }
 }

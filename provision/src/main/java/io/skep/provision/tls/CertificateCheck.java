@@ -43,7 +43,7 @@ record CertificateCheck(List<X509Certificate> issuers, String type, SortedSet<St
             return Optional.of("of another authority");
         }
         TreeSet<String> missing = new TreeSet<>(names);
-        missing.removeAll(Names.in(certificate));
+        missing.removeAll(SubjectAltNames.in(certificate));
         return Validity.trouble(certificate, now)
                 .or(() -> missing.isEmpty() ? Optional.empty() : Optional.of("without " + String.join(", ", missing)))
                 .or(() -> purposes(certificate))

@@ -1,7 +1,7 @@
 package io.skep.provision.tls;
 
+import io.skep.plans.core.state.State;
 import io.skep.plans.resource.Address;
-import io.skep.plans.state.State;
 import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record ClientFiles(Path folder) {
     /** Whether these files differ from what a state records: the CA was rotated, or the certificate renewed, on another machine. */
     public boolean outdated(State state, Address client) {
         return differs(state, client, ClientType.CERTIFICATE, certificate())
-                || differs(state, Authority.ADDRESS, Authority.BUNDLE, trusted());
+                || differs(state, CertificateAuthority.ADDRESS, CertificateAuthority.BUNDLE, trusted());
     }
 
     private static boolean differs(State state, Address address, String output, String local) {

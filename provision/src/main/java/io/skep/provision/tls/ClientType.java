@@ -2,15 +2,15 @@ package io.skep.provision.tls;
 
 import static io.skep.plans.schema.Attribute.optional;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -67,18 +67,18 @@ public final class ClientType implements ResourceType {
 
     /** The files of a client are on one machine: where neither they nor the authority's keys are, the record is believed. */
     @Override
-    public Seen look(Window window, Target target) {
+    public Observed look(ReadContext window, RefreshTarget target) {
         ClientFiles files = ClientFiles.of(window.ownFolder(), target.address().name());
-        Optional<Authority> authority = Authority.of(window);
+        Optional<CertificateAuthority> authority = CertificateAuthority.of(window);
         if (authority.isEmpty()) {
             return files.complete()
-                    ? new Seen.Present(values(target, "of another authority"), target.outputs())
-                    : new Seen.Absent();
+                    ? new Observed.Present(values(target, "of another authority"), target.outputs())
+                    : new Observed.Absent();
         }
         boolean elsewhere = !authority.get().root().signs()
                 && Values.textOf(target.outputs(), CERTIFICATE).isPresent();
         if (!files.complete() && !elsewhere) {
-            return new Seen.Absent();
+            return new Observed.Absent();
         }
         String pem = files.complete()
                 ? files.certificate()
@@ -90,12 +90,12 @@ public final class ClientType implements ResourceType {
                 true);
         String standing = check.judged(pem, window.now());
         boolean trusts = !files.complete() || trusts(files.trusted(), authority.get());
-        return new Seen.Present(
+        return new Observed.Present(
                 values(target, standing.equals(CertificateCheck.VALID) && !trusts ? TRUSTS_OTHERS : standing),
                 Entries.NONE.with(CERTIFICATE, Values.text(pem)));
     }
 
-    private static boolean trusts(String pem, Authority authority) {
+    private static boolean trusts(String pem, CertificateAuthority authority) {
         try {
             return new HashSet<X509Certificate>(Pem.certificates(pem)).equals(new HashSet<>(authority.trusted()));
         } catch (CertificateException broken) {
@@ -104,7 +104,7 @@ public final class ClientType implements ResourceType {
     }
 
     /** All but its standing is as it was asked for last. */
-    private static Entries values(Target target, String standing) {
+    private static Entries values(RefreshTarget target, String standing) {
         Entries asked = target.wanted().orElse(target.spec());
         TreeMap<String, Value> values = new TreeMap<>();
         for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.KEY_TYPE)) {
@@ -121,17 +121,17 @@ public final class ClientType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.NoOp _, Change.Forget _ -> List.of();
-            case Change.Create create -> List.of(new GiveCertificate(create.address(), create.after(), true));
+            case Change.Create create -> List.of(new IssueClientCertificate(create.address(), create.after(), true));
             case Change.Update update ->
-                List.of(new GiveCertificate(update.address(), update.after(), rotates(update.differences())));
+                List.of(new IssueClientCertificate(update.address(), update.after(), rotates(update.differences())));
             case Change.Delete delete -> List.of(new RemoveClient(delete.address()));
             case Change.Replace replace -> {
                 List<Step> both = new ArrayList<>();
                 both.add(new RemoveClient(replace.address()));
-                both.add(new GiveCertificate(replace.address(), replace.after(), true));
+                both.add(new IssueClientCertificate(replace.address(), replace.after(), true));
                 yield both;
             }
         };
@@ -143,7 +143,7 @@ public final class ClientType implements ResourceType {
 
     @Override
     public List<Difference> following(Entries wanted, Change need) {
-        return need.address().equals(Authority.ADDRESS) && AuthorityType.changesTrust(need)
+        return need.address().equals(CertificateAuthority.ADDRESS) && AuthorityType.changesTrust(need)
                 ? List.of(new Difference(
                         AuthoritySpec.CERTIFICATE,
                         Values.text("of the former authority"),
@@ -162,6 +162,6 @@ public final class ClientType implements ResourceType {
 
     @Override
     public Map<String, Class<? extends Step>> acts() {
-        return Map.of("GiveCertificate", GiveCertificate.class, "RemoveClient", RemoveClient.class);
+        return Map.of("GiveCertificate", IssueClientCertificate.class, "RemoveClient", RemoveClient.class);
     }
 }

@@ -1,12 +1,12 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import java.util.List;
 
 /**
@@ -23,14 +23,14 @@ public final class EnginesBeforeClients implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         List<Node> engines = graph.steps().stream()
                 .filter(node -> node.step().address().kind().equals(ENGINE))
                 .filter(node -> planned.change(node.step().address()) instanceof Change.Update)
                 .toList();
         for (Node node : graph.steps()) {
             Address client = node.step().address();
-            if (node.step() instanceof GiveCertificate && planned.change(client) instanceof Change.Update) {
+            if (node.step() instanceof IssueClientCertificate && planned.change(client) instanceof Change.Update) {
                 engines.stream()
                         .filter(engine -> !graph.comesAfter(/* later= */ engine, /* earlier= */ node))
                         .forEach(engine -> graph.after(node, engine));

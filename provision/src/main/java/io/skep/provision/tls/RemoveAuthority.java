@@ -1,7 +1,7 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
@@ -19,7 +19,7 @@ record RemoveAuthority(Address address) implements Step {
     }
 
     @Override
-    public Entries run(World world) {
+    public Entries run(ApplyContext world) {
         new AuthorityFile(world.ownFolder()).remove();
         return Entries.NONE;
     }

@@ -1,7 +1,7 @@
 package io.skep.provision.tls;
 
-import io.skep.plans.apply.Window;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.security.SecureRandom;
@@ -35,7 +35,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      *
      * @param certificate in PEM; empty where there is none
      */
-    public String judged(Authority authority, String certificate, Instant now) {
+    public String judged(CertificateAuthority authority, String certificate, Instant now) {
         return new CertificateCheck(authority.trusted(), type().word(), names, peer()).judged(certificate, now);
     }
 
@@ -44,8 +44,8 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
      *
      * @param bundle the authorities the engine trusts, in PEM
      */
-    public String judged(Window window, String certificate, String bundle) {
-        Optional<Authority> authority = Authority.of(window);
+    public String judged(ReadContext window, String certificate, String bundle) {
+        Optional<CertificateAuthority> authority = CertificateAuthority.of(window);
         if (authority.isEmpty()) {
             return certificate.isBlank() ? "missing" : "of another authority";
         }
@@ -53,7 +53,7 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
         return standing.equals(VALID) && !trusts(bundle, authority.get()) ? TRUSTS_OTHERS : standing;
     }
 
-    private static boolean trusts(String bundle, Authority authority) {
+    private static boolean trusts(String bundle, CertificateAuthority authority) {
         try {
             return new HashSet<X509Certificate>(Pem.certificates(bundle)).equals(new HashSet<>(authority.trusted()));
         } catch (CertificateException broken) {
@@ -62,15 +62,15 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
     }
 
     /** The authority that is there when a step asks for it; fails with UserError where there is none. */
-    public static Authority authority(World world) {
-        return Signing.authority(world);
+    public static CertificateAuthority authority(ApplyContext world) {
+        return SigningAuthority.authority(world);
     }
 
     /** A new one with a new key; fails with UserError where the authority's key is not on this machine. */
-    public Issued issued(World world, String name) {
-        Root signer = Signing.authority(world).serverSigner(world.now()).orElseThrow(() -> Signing.elsewhere(world));
+    public IssuedCertificate issued(ApplyContext world, String name) {
+        CaCertificate signer = SigningAuthority.authority(world).serverSigner(world.now()).orElseThrow(() -> SigningAuthority.elsewhere(world));
         Duration valid = AuthoritySpec.duration(tls, AuthoritySpec.VALID, USUAL_VALID);
-        return new Issuing(new SecureRandom(), world.now()).server(signer, name, names, type(), valid, peer());
+        return new CertificateIssuer(new SecureRandom(), world.now()).server(signer, name, names, type(), valid, peer());
     }
 
     /** When a certificate ends; empty where the text is none. */

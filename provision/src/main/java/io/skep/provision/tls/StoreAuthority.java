@@ -32,29 +32,29 @@ public record StoreAuthority(String certificate, String key) {
 
     /** A new one. */
     public static StoreAuthority made(String name, Duration valid, Instant now) {
-        Root root = new Issuing(new SecureRandom(), now).authority(name, KeyType.EC, valid);
+        CaCertificate root = new CertificateIssuer(new SecureRandom(), now).authority(name, KeyType.EC, valid);
         return new StoreAuthority(
                 Pem.of(root.certificate()), root.key().map(Pem::of).orElseThrow());
     }
 
     /** Makes a client's key and certificate. Fails with IOException where the texts are no authority. */
     public Pair client(String name, Duration valid, Instant now) throws IOException {
-        return pair(new Issuing(new SecureRandom(), now).client(root(), name, KeyType.EC, valid));
+        return pair(new CertificateIssuer(new SecureRandom(), now).client(root(), name, KeyType.EC, valid));
     }
 
     /** Makes a key and certificate for a server that is asked by one name or address. */
     public Pair server(String name, Duration valid, Instant now) throws IOException {
-        return pair(new Issuing(new SecureRandom(), now)
-                .server(root(), name, Names.of(List.of(name)), KeyType.EC, valid, false));
+        return pair(new CertificateIssuer(new SecureRandom(), now)
+                .server(root(), name, SubjectAltNames.of(List.of(name)), KeyType.EC, valid, false));
     }
 
-    private static Pair pair(Issued issued) {
+    private static Pair pair(IssuedCertificate issued) {
         return new Pair(Pem.of(issued.certificate()), issued.keyText());
     }
 
-    private Root root() throws IOException {
+    private CaCertificate root() throws IOException {
         try {
-            return new Root(Pem.certificates(certificate).getFirst(), Optional.of(Pem.key(key)));
+            return new CaCertificate(Pem.certificates(certificate).getFirst(), Optional.of(Pem.key(key)));
         } catch (CertificateException | NoSuchElementException broken) {
             throw new IOException("it is no certificate in PEM", broken);
         }

@@ -2,8 +2,10 @@ package io.skep.provision.tls;
 
 import static io.skep.plans.schema.Attribute.optional;
 
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
@@ -11,8 +13,6 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Nothing;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ public final class TlsBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(Item item) {
+    public List<Resource> resources(EvaluatedBlock item) {
         List<String> clients = Values.textsOf(item.body(), CLIENTS);
         clients.stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
@@ -116,9 +116,9 @@ public final class TlsBlock implements BlockType {
 
     private static List<Resource> resources(Entries body, SortedSet<Address> needs, String place) {
         List<Resource> resources = new ArrayList<>();
-        resources.add(new Resource(Authority.ADDRESS, AuthoritySpec.of(body), needs, place));
+        resources.add(new Resource(CertificateAuthority.ADDRESS, AuthoritySpec.of(body), needs, place));
         TreeSet<Address> all = new TreeSet<>(needs);
-        all.add(Authority.ADDRESS);
+        all.add(CertificateAuthority.ADDRESS);
         List<String> clients =
                 body.get(CLIENTS) instanceof Nothing ? List.of(USUAL_CLIENT) : Values.textsOf(body, CLIENTS);
         for (String client : clients) {
@@ -129,7 +129,7 @@ public final class TlsBlock implements BlockType {
 
     /** The value for which every engine's certificate is to be made anew. */
     public static Optional<String> serversRotation(SortedMap<Address, Resource> resources) {
-        return Optional.ofNullable(resources.get(Authority.ADDRESS))
+        return Optional.ofNullable(resources.get(CertificateAuthority.ADDRESS))
                 .flatMap(authority -> Values.textOf(authority.spec(), AuthoritySpec.SERVERS));
     }
 
@@ -150,7 +150,7 @@ public final class TlsBlock implements BlockType {
         return Values.textOf(Values.entriesOf(body, ROTATE), what);
     }
 
-    private static void ownAuthority(Item item) {
+    private static void ownAuthority(EvaluatedBlock item) {
         if (!(item.body().get(AuthoritySpec.CA) instanceof Entries ca)) {
             return;
         }

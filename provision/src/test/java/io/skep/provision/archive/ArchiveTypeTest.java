@@ -2,15 +2,15 @@ package io.skep.provision.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.fake.FakeHostContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,17 +46,17 @@ class ArchiveTypeTest {
     @Test
     void a_file_under_another_name_does_not_stand_for_the_wanted_one() throws IOException {
         Files.writeString(folder.resolve("old.tar"), "old");
-        FakeWorld world = new FakeWorld(folder);
+        FakeHostContext world = new FakeHostContext(folder);
 
         assertThat(type.look(
                         world,
-                        new Target(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
-                .isEqualTo(new Seen.Present(spec("old.tar"), Entries.NONE));
+                        new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
+                .isEqualTo(new Observed.Present(spec("old.tar"), Entries.NONE));
         Files.delete(folder.resolve("old.tar"));
         assertThat(type.look(
                         world,
-                        new Target(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
-                .isInstanceOf(Seen.Absent.class);
+                        new RefreshTarget(WEB, Optional.of(spec("new.tar")), Optional.of(spec("old.tar")), Entries.NONE)))
+                .isInstanceOf(Observed.Absent.class);
     }
 
     private static Entries spec(String file) {
@@ -64,7 +64,7 @@ class ArchiveTypeTest {
     }
 
     /** A plan of nothing else. */
-    private record Nothing() implements Planned {
+    private record Nothing() implements PlanContext {
         @Override
         public SortedSet<Address> wanted(String kind) {
             return new TreeSet<>();
@@ -76,8 +76,8 @@ class ArchiveTypeTest {
         }
 
         @Override
-        public Seen seen(Address address) {
-            return new Seen.Absent();
+        public Observed seen(Address address) {
+            return new Observed.Absent();
         }
 
         @Override

@@ -2,7 +2,7 @@ package io.skep.provision.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.provision.engine.Hardening;
+import io.skep.provision.engine.daemon.Hardening;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class AuditGuideTest {
 
             | item | wanted | |
             |---|---|---|
-            """.formatted(Benchmark.VERSION);
+            """.formatted(CisBenchmark.VERSION);
 
     @Test
     void the_guide_says_what_the_code_says() throws IOException {
@@ -35,19 +35,19 @@ class AuditGuideTest {
 
     private static String told() {
         StringBuilder text = new StringBuilder(HEAD);
-        for (Item item : Benchmark.ITEMS) {
+        for (CisControl item : CisBenchmark.ITEMS) {
             text.append("| ").append(item.number()).append(" | ").append(item.title());
             text.append(" | ").append(how(item)).append(" |\n");
         }
         return text.toString();
     }
 
-    private static String how(Item item) {
+    private static String how(CisControl item) {
         if (Hardening.SETTINGS.entries().containsKey(item.setting())) {
             return "set by `hardening`";
         }
-        AuditSight manager = Recorded.sight(
+        AuditFacts manager = Recorded.sight(
                 "info {'swarm':'active','manager':true,'security':['name=rootless']}; managers 10.0.0.5:2377");
-        return item.judge().apply(manager).verdict() == Verdict.BY_HAND ? "by hand" : "";
+        return item.judge().apply(manager).verdict() == ControlStatus.BY_HAND ? "by hand" : "";
     }
 }

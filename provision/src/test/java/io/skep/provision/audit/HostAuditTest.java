@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.Hardening;
+import io.skep.provision.engine.daemon.Hardening;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -18,20 +18,20 @@ class HostAuditTest {
         Entries own = Entries.NONE.with("options", Hardening.SETTINGS.with("icc", Values.bool(true)));
 
         assertThat(judged("2.2", "daemon {'icc':true}", own))
-                .isEqualTo(Judgement.fail("icc is true; the topology says so itself"));
+                .isEqualTo(ControlResult.fail("icc is true; the topology says so itself"));
         assertThat(judged(
                         "2.13",
                         "info {'logging':'local'}; daemon {'log-driver':'local'}",
                         Entries.of(Map.of("log_driver", Values.text("local")))))
-                .isEqualTo(Judgement.fail("the log driver is local; the topology says so itself"));
+                .isEqualTo(ControlResult.fail("the log driver is local; the topology says so itself"));
     }
 
     @Test
     void a_setting_that_was_not_applied_yet_or_was_changed_by_hand_is_left_to_apply() {
         assertThat(judged("2.2", "", HARDENED))
-                .isEqualTo(Judgement.fail("icc is true; the topology asks for false, and apply sets it"));
-        assertThat(judged("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(Judgement.pass("icc is false"));
-        assertThat(judged("2.2", "", Entries.NONE)).isEqualTo(Judgement.fail("icc is true"));
+                .isEqualTo(ControlResult.fail("icc is true; the topology asks for false, and apply sets it"));
+        assertThat(judged("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(ControlResult.pass("icc is false"));
+        assertThat(judged("2.2", "", Entries.NONE)).isEqualTo(ControlResult.fail("icc is true"));
     }
 
     @Test
@@ -55,15 +55,15 @@ class HostAuditTest {
                 .filteredOn(line ->
                         Hardening.SETTINGS.entries().containsKey(line.item().setting()))
                 .hasSameSizeAs(Hardening.SETTINGS.entries().keySet())
-                .allMatch(line -> line.judgement().verdict() == Verdict.PASS);
-        assertThat(audit.count(Verdict.PASS)
-                        + audit.count(Verdict.FAIL)
-                        + audit.count(Verdict.NOT_APPLICABLE)
-                        + audit.count(Verdict.BY_HAND))
-                .isEqualTo(Benchmark.ITEMS.size());
+                .allMatch(line -> line.judgement().verdict() == ControlStatus.PASS);
+        assertThat(audit.count(ControlStatus.PASS)
+                        + audit.count(ControlStatus.FAIL)
+                        + audit.count(ControlStatus.NOT_APPLICABLE)
+                        + audit.count(ControlStatus.BY_HAND))
+                .isEqualTo(CisBenchmark.ITEMS.size());
     }
 
-    private static Judgement judged(String number, String lines, Entries engine) {
+    private static ControlResult judged(String number, String lines, Entries engine) {
         return HostAudit.of(Recorded.sight(lines), engine).lines().stream()
                 .filter(line -> line.item().number().equals(number))
                 .findFirst()

@@ -132,7 +132,7 @@ class ItemsTest {
             7.5    | info {'swarm':'active','manager':true,'cluster':{'Spec':{'EncryptionConfig':{'AutoLockManagers':true}}}} | info {'swarm':'active','manager':true,'cluster':{'Spec':{'EncryptionConfig':{}}}}
             """;
 
-    record Case(String number, String passes, String fails, Verdict other) {}
+    record Case(String number, String passes, String fails, ControlStatus other) {}
 
     static List<Case> cases() {
         return CASES.lines()
@@ -142,14 +142,14 @@ class ItemsTest {
                         words.get(0),
                         words.get(1),
                         words.get(2),
-                        words.size() == 4 ? Verdict.valueOf(words.get(3)) : Verdict.FAIL))
+                        words.size() == 4 ? ControlStatus.valueOf(words.get(3)) : ControlStatus.FAIL))
                 .toList();
     }
 
     @ParameterizedTest
     @MethodSource("cases")
     void an_item_is_judged_both_ways(Case each) {
-        assertThat(verdict(each.number(), each.passes())).isEqualTo(Verdict.PASS);
+        assertThat(verdict(each.number(), each.passes())).isEqualTo(ControlStatus.PASS);
         assertThat(verdict(each.number(), each.fails())).isEqualTo(each.other());
     }
 
@@ -157,36 +157,36 @@ class ItemsTest {
     void all_others_are_left_to_a_person_wherever_they_apply() {
         List<String> judged = cases().stream().map(Case::number).toList();
 
-        assertThat(Benchmark.ITEMS)
+        assertThat(CisBenchmark.ITEMS)
                 .filteredOn(item -> !judged.contains(item.number()))
                 .hasSize(25)
-                .allMatch(item -> verdict(item.number(), "info {'swarm':'active','manager':true}") == Verdict.BY_HAND);
-        assertThat(Benchmark.ITEMS)
-                .extracting(Item::number)
+                .allMatch(item -> verdict(item.number(), "info {'swarm':'active','manager':true}") == ControlStatus.BY_HAND);
+        assertThat(CisBenchmark.ITEMS)
+                .extracting(CisControl::number)
                 .doesNotHaveDuplicates()
                 .hasSize(117);
     }
 
     @Test
     void what_a_host_does_not_have_is_not_judged() {
-        AuditSight bare = AuditSight.parse("");
+        AuditFacts bare = AuditFacts.parse("");
 
-        assertThat(Benchmark.ITEMS.stream()
-                        .filter(item -> item.judge().apply(bare).verdict() == Verdict.FAIL)
-                        .map(Item::number))
+        assertThat(CisBenchmark.ITEMS.stream()
+                        .filter(item -> item.judge().apply(bare).verdict() == ControlStatus.FAIL)
+                        .map(CisControl::number))
                 .isEmpty();
-        assertThat(verdict("2.15", "info {'swarm':'active','restore':false}")).isEqualTo(Verdict.NOT_APPLICABLE);
-        assertThat(verdict("7.5", "info {'swarm':'active','manager':false}")).isEqualTo(Verdict.NOT_APPLICABLE);
-        assertThat(verdict("2.7", "socket /run/docker.sock (Stream)")).isEqualTo(Verdict.NOT_APPLICABLE);
+        assertThat(verdict("2.15", "info {'swarm':'active','restore':false}")).isEqualTo(ControlStatus.NOT_APPLICABLE);
+        assertThat(verdict("7.5", "info {'swarm':'active','manager':false}")).isEqualTo(ControlStatus.NOT_APPLICABLE);
+        assertThat(verdict("2.7", "socket /run/docker.sock (Stream)")).isEqualTo(ControlStatus.NOT_APPLICABLE);
         assertThat(verdict("2.7", "argument -Hfd://; argument --metrics-addr=10.0.0.5:9323"))
-                .isEqualTo(Verdict.NOT_APPLICABLE);
+                .isEqualTo(ControlStatus.NOT_APPLICABLE);
     }
 
     @Test
     void a_manager_without_a_leader_tells_nothing_of_its_swarm() {
         String silent = "info {'swarm':'active','manager':true,'managers':0,'trouble':'there is no leader'}";
 
-        assertThat(List.of("7.1", "7.3", "7.5")).allMatch(number -> verdict(number, silent) == Verdict.BY_HAND);
+        assertThat(List.of("7.1", "7.3", "7.5")).allMatch(number -> verdict(number, silent) == ControlStatus.BY_HAND);
     }
 
     @Test
@@ -198,17 +198,17 @@ class ItemsTest {
 
         assertThat(item("5.5").judge().apply(Recorded.sight(five)).why())
                 .isEqualTo("privileged: web.1, web.2, web.3 and 2 more");
-        assertThat(Containers.name(Entries.of(
+        assertThat(ContainerInspection.name(Entries.of(
                         Map.of("name", Values.text("/web.abcdefghijklmnopqrstuvwxy.abcdefghijklmnopqrstuvwxy")))))
                 .isEqualTo("web");
     }
 
-    private static Verdict verdict(String number, String lines) {
+    private static ControlStatus verdict(String number, String lines) {
         return item(number).judge().apply(Recorded.sight(lines)).verdict();
     }
 
-    private static Item item(String number) {
-        return Benchmark.ITEMS.stream()
+    private static CisControl item(String number) {
+        return CisBenchmark.ITEMS.stream()
                 .filter(item -> item.number().equals(number))
                 .findFirst()
                 .orElseThrow();

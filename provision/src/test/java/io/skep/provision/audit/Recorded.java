@@ -11,13 +11,13 @@ final class Recorded {
 
     private Recorded() {}
 
-    static AuditSight sight(String lines) {
+    static AuditFacts sight(String lines) {
         List<String> printed = Arrays.stream(lines.replace('\'', '"').split(";", -1))
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .toList();
         boolean told = printed.stream().anyMatch(line -> line.startsWith("info "));
-        return AuditSight.parse(printed.stream()
+        return AuditFacts.parse(printed.stream()
                         .map(line -> line.replaceFirst("^info \\{", "info {" + RUNS + ","))
                         .collect(Collectors.joining("\n"))
                 + (told ? "\n" : "\ninfo {" + RUNS + "}\n"));

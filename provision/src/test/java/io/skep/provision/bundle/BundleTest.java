@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.provision.archive.ImageArchive;
-import io.skep.provision.bundle.BundleMaking.Engine;
+import io.skep.provision.bundle.BundleBuilder.Engine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ class BundleTest {
     void a_bundle_of_an_engine_and_an_image() throws Exception {
         file = folder.resolve("site.skepbundle");
         PlayedPrograms.engine(folder.resolve("docker.tgz"));
-        new BundleMaking(file, new Engine.Archive(folder.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
+        new BundleBuilder(file, new Engine.Archive(folder.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
                 .make(new PlayedPrograms().programs());
     }
 
@@ -85,7 +85,7 @@ class BundleTest {
                  {"kind":"archive","name":"docker.tgz","path":"a","size":1,"sha256":"$(reboot)"}]}
                 """;
 
-        assertThatThrownBy(() -> Manifest.read(manifest.getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> BundleManifest.read(manifest.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("its manifest.json has \"$(reboot)\" where a SHA-256 belongs");
     }

@@ -1,6 +1,6 @@
 package io.skep.provision.bundle;
 
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.provision.engine.SmallArchive;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -51,24 +51,24 @@ public final class PlayedPrograms {
         return new LocalPrograms(this::run, said::add);
     }
 
-    private Output run(List<String> words) throws IOException {
+    private CommandResult run(List<String> words) throws IOException {
         lines.add(String.join(" ", words));
         String last = words.getLast();
         return switch (String.join(" ", words.subList(0, 2))) {
-            case "docker version" -> new Output(0, "amd64\n", "");
+            case "docker version" -> new CommandResult(0, "amd64\n", "");
             case "docker image" ->
                 missing.contains(last)
-                        ? new Output(1, "", "No such image: " + last)
-                        : new Output(0, platform + "\n", "");
+                        ? new CommandResult(1, "", "No such image: " + last)
+                        : new CommandResult(0, platform + "\n", "");
             case "docker pull" -> {
                 missing.remove(last);
-                yield new Output(0, "", "");
+                yield new CommandResult(0, "", "");
             }
             case "docker save" -> {
                 SmallArchive.write(Path.of(words.get(3)), last, last);
-                yield new Output(0, "", "");
+                yield new CommandResult(0, "", "");
             }
-            case "apt-cache madison" -> new Output(0, "", "");
+            case "apt-cache madison" -> new CommandResult(0, "", "");
             case "apt-get -q" -> {
                 Path folder = words.stream()
                         .filter(word -> word.startsWith("Dir::Cache::archives="))
@@ -77,9 +77,9 @@ public final class PlayedPrograms {
                         .orElseThrow();
                 packages(folder);
                 Files.createDirectories(folder.resolve("partial"));
-                yield new Output(0, "", "");
+                yield new CommandResult(0, "", "");
             }
-            default -> new Output(127, "", "not found");
+            default -> new CommandResult(127, "", "not found");
         };
     }
 

@@ -25,11 +25,11 @@ class DoctorTest {
             address 10.9.0.5/24
             """;
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_500L);
-    private static final HostRules RULES = HostRules.of(List.of("10.20.0.0/16"), List.of());
+    private static final HostChecks RULES = HostChecks.of(List.of("10.20.0.0/16"), List.of());
 
     @Test
     void a_healthy_host_has_no_findings() throws Exception {
-        HostSight sight = seen(HEALTHY);
+        HostInspection sight = seen(HEALTHY);
 
         assertThat(sight.addresses()).containsExactly("10.9.0.5");
         assertThat(sight.routes()).containsExactly("10.9.0.0/24");
@@ -44,7 +44,7 @@ class DoctorTest {
 
     @Test
     void a_full_disk_a_wrong_clock_and_an_overlapping_pool_are_errors() throws Exception {
-        HostSight sight = seen(HEALTHY.replace("disk 20971520", "disk 1000")
+        HostInspection sight = seen(HEALTHY.replace("disk 20971520", "disk 1000")
                 .replace("clock 1700000000500", "clock 1700007200500")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
@@ -61,11 +61,11 @@ class DoctorTest {
 
     @Test
     void less_of_the_same_is_a_warning_and_so_is_the_pool_that_swarms_choose() throws Exception {
-        HostSight sight = seen(HEALTHY.replace("disk 20971520", "disk 1000000")
+        HostInspection sight = seen(HEALTHY.replace("disk 20971520", "disk 1000000")
                 .replace("clock 1700000000500", "clock 1699999940500")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
 
-        assertThat(HostRules.of(List.of(), List.of()).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of()).of("a", sight))
                 .noneMatch(Finding::fatal)
                 .extracting(Finding::check)
                 .containsExactly("disk", "clock", "pools");
@@ -93,25 +93,25 @@ class DoctorTest {
 
     @Test
     void the_usual_pool_is_checked_beside_a_networks_subnet_and_not_beside_a_pool() throws Exception {
-        HostSight sight = seen(HEALTHY);
+        HostInspection sight = seen(HEALTHY);
 
-        assertThat(HostRules.of(List.of(), List.of("10.20.4.0/24")).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of("10.20.4.0/24")).of("a", sight))
                 .singleElement()
                 .satisfies(found -> {
                     assertThat(found.fatal()).isFalse();
                     assertThat(found.what()).contains("10.9.0.0/24 overlaps 10.0.0.0/8");
                 });
-        assertThat(HostRules.of(List.of(), List.of("10.9.0.0/16")).of("a", sight))
+        assertThat(HostChecks.of(List.of(), List.of("10.9.0.0/16")).of("a", sight))
                 .extracting(Finding::fatal)
                 .containsExactly(true, false);
-        assertThat(HostRules.of(List.of("10.20.0.0/16"), List.of("10.30.0.0/24"))
+        assertThat(HostChecks.of(List.of("10.20.0.0/16"), List.of("10.30.0.0/24"))
                         .of("a", sight))
                 .isEmpty();
     }
 
     @Test
     void a_locked_engine_a_poor_kernel_and_no_names_are_told() throws Exception {
-        HostSight sight =
+        HostInspection sight =
                 seen(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
 
         assertThat(RULES.of("a", sight)).extracting(Finding::check).containsExactly("swarm", "kernel", "dns");
@@ -120,7 +120,7 @@ class DoctorTest {
 
     @Test
     void hosts_that_differ_are_told_together() throws Exception {
-        TreeMap<String, HostSight> both = new TreeMap<>(Map.of(
+        TreeMap<String, HostInspection> both = new TreeMap<>(Map.of(
                 "a",
                 seen(HEALTHY),
                 "b",
@@ -135,13 +135,13 @@ class DoctorTest {
         FakeHost two = new FakeHost().answers("use Socket", 0, "watching\ntcp 7946 10.9.0.1\n");
         one.answers("/dev/tcp/", 0, "knocking\n");
         two.answers("/dev/tcp/", 0, "knocking\nopen tcp/10.9.0.1/2377\n");
-        List<Port> ports =
-                List.of(new Port("tcp", 2377, true), new Port("tcp", 7946, false), new Port("udp", 7946, false));
+        List<SwarmPort> ports =
+                List.of(new SwarmPort("tcp", 2377, true), new SwarmPort("tcp", 7946, false), new SwarmPort("udp", 7946, false));
 
         List<Wire> wires = PortProbe.between(
                 List.of(
-                        new End("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
-                        new End("two", two, "10.9.0.2", List.of("10.9.0.2"), false)),
+                        new ProbeEndpoint("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
+                        new ProbeEndpoint("two", two, "10.9.0.2", List.of("10.9.0.2"), false)),
                 ports,
                 "word");
 
@@ -161,14 +161,14 @@ class DoctorTest {
         FakeHost one = new FakeHost().answers("use Socket", 0, "watching\ntcp 2377 172.30.0.1\n");
         List<Wire> wires = PortProbe.between(
                 List.of(
-                        new End("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
-                        new End(
+                        new ProbeEndpoint("one", one, "10.9.0.1", List.of("10.9.0.1"), true),
+                        new ProbeEndpoint(
                                 "two",
                                 new FakeHost().answers("/dev/tcp/", 0, "knocking\n"),
                                 "10.9.0.2",
                                 List.of("10.9.0.2"),
                                 false)),
-                List.of(new Port("tcp", 2377, true)),
+                List.of(new SwarmPort("tcp", 2377, true)),
                 "word");
 
         assertThat(wires).extracting(Wire::state).containsExactly(Wire.State.UNKNOWN);
@@ -179,9 +179,9 @@ class DoctorTest {
         FakeHost silent = new FakeHost().answers("use Socket", 1, "");
         List<Wire> wires = PortProbe.between(
                 List.of(
-                        new End("one", new FakeHost(), "10.9.0.1", List.of(), true),
-                        new End("two", silent, "10.9.0.2", List.of(), true)),
-                List.of(new Port("udp", 4789, false)),
+                        new ProbeEndpoint("one", new FakeHost(), "10.9.0.1", List.of(), true),
+                        new ProbeEndpoint("two", silent, "10.9.0.2", List.of(), true)),
+                List.of(new SwarmPort("udp", 4789, false)),
                 "word");
 
         assertThat(wires).extracting(Wire::state).containsOnly(Wire.State.UNKNOWN);
@@ -196,10 +196,10 @@ class DoctorTest {
         lost.silence("the connection was lost");
         List<Wire> wires = PortProbe.between(
                 List.of(
-                        new End("one", watching.answers("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
-                        new End("two", shellless, "10.9.0.2", List.of(), true),
-                        new End("three", lost, "10.9.0.3", List.of(), true)),
-                List.of(new Port("udp", 4789, false)),
+                        new ProbeEndpoint("one", watching.answers("/dev/tcp/", 0, "knocking\n"), "10.9.0.1", List.of(), true),
+                        new ProbeEndpoint("two", shellless, "10.9.0.2", List.of(), true),
+                        new ProbeEndpoint("three", lost, "10.9.0.3", List.of(), true)),
+                List.of(new SwarmPort("udp", 4789, false)),
                 "word");
 
         assertThat(wires)
@@ -223,11 +223,11 @@ class DoctorTest {
                         .line())
                 .startsWith("bash -c ")
                 .endsWith("bash word one udp/10.9.0.2/7946");
-        assertThat(HostLook.COMMAND.changes()).isFalse();
+        assertThat(HostInspector.COMMAND.changes()).isFalse();
     }
 
-    private static HostSight seen(String printed) throws Exception {
-        return HostLook.at(new FakeHost().answers("clock", 0, printed), () -> NOW);
+    private static HostInspection seen(String printed) throws Exception {
+        return HostInspector.at(new FakeHost().answers("clock", 0, printed), () -> NOW);
     }
 
     @Test

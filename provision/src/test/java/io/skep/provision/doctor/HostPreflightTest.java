@@ -3,18 +3,18 @@ package io.skep.provision.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Event;
-import io.skep.plans.failure.Unfit;
-import io.skep.plans.plan.Plan;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.failure.PreflightFailure;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.HostFacts;
 import io.skep.provision.fake.FakeHost;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class HostPreflightTest {
             packages=apt-get
             """;
 
-    private final FakeWorld world = new FakeWorld(Path.of("/nowhere"));
+    private final FakeHostContext world = new FakeHostContext(Path.of("/nowhere"));
     private final TreeMap<Address, Resource> wanted = new TreeMap<>();
     private final List<Change> changes = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
@@ -65,10 +65,10 @@ class HostPreflightTest {
     void hosts_that_are_not_there_yet_or_did_not_answer_a_moment_ago_are_left_to_their_steps() throws Exception {
         host("made", "10.9.0.1", HEALTHY).silence("nobody may ask");
         joins("made", "worker");
-        world.sees(Address.of("host", "made"), new Seen.Absent());
+        world.sees(Address.of("host", "made"), new Observed.Absent());
         host("silent", "10.9.0.2", HEALTHY).silence("nobody may ask");
         joins("silent", "worker");
-        world.sees(Address.of("engine", "silent"), new Seen.Unreachable("connection refused"));
+        world.sees(Address.of("engine", "silent"), new Observed.Unreachable("connection refused"));
 
         preflight();
 
@@ -85,7 +85,7 @@ class HostPreflightTest {
         joins("c", "worker");
 
         assertThatThrownBy(this::preflight)
-                .isInstanceOf(Unfit.class)
+                .isInstanceOf(PreflightFailure.class)
                 .hasMessageContaining("for the reason above. Nothing was changed.");
         assertThat(graveWords()).containsExactly("c: its clock is 7200 s behind that of a");
         assertThat(found)
@@ -107,7 +107,7 @@ class HostPreflightTest {
         assertThat(found).isEmpty();
 
         joins("a", "manager");
-        assertThatThrownBy(this::preflight).isInstanceOf(Unfit.class);
+        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
         assertThat(graveWords())
                 .containsExactly("a: its route to 10.9.0.0/24 overlaps 10.9.0.0/16, which overlays get addresses from");
         assertThat(lines).noneMatch(line -> line.startsWith("Trying"));
@@ -117,7 +117,7 @@ class HostPreflightTest {
     void a_disk_is_judged_where_the_engine_is_to_keep_its_files() throws Exception {
         host("a", "10.9.0.1", HEALTHY.replace("20971520", "1000")).answers("sh /data", 0, HEALTHY);
         installs("a");
-        assertThatThrownBy(this::preflight).isInstanceOf(Unfit.class);
+        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
         assertThat(graveWords()).containsExactly("a: only 0 MB are free where the engine keeps its files");
 
         wanted.put(
@@ -133,7 +133,7 @@ class HostPreflightTest {
         host("b", "10.9.0.2", HEALTHY).answers("indextargets", 0, "deb.example.org security.example.org\n");
         installs("b");
 
-        assertThatThrownBy(this::preflight).isInstanceOf(Unfit.class).hasMessageContaining("the 2 reasons");
+        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class).hasMessageContaining("the 2 reasons");
         assertThat(graveWords())
                 .containsExactly(
                         "a: Docker Engine can be installed on Debian, Ubuntu, RHEL and its kin, Fedora, Amazon Linux, SUSE, Alpine and Arch; this is plan9 4 with an unknown"
@@ -157,7 +157,7 @@ class HostPreflightTest {
                 .answers(knocks, 0, "knocking\n");
         joins("translated", "worker");
 
-        assertThatThrownBy(this::preflight).isInstanceOf(Unfit.class);
+        assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
         assertThat(graveWords()).containsExactly("b: 4789/udp is not reached from a");
         assertThat(lines)
                 .containsExactly(
@@ -177,10 +177,10 @@ class HostPreflightTest {
                                 .with("listen_addr", Values.text("eth1:2378"))
                                 .with("data_path_addr", Values.text("eth2"))));
 
-        assertThat(new Demands(wanted).certainPorts())
-                .extracting(Port::toString)
+        assertThat(new HostRequirements(wanted).certainPorts())
+                .extracting(SwarmPort::toString)
                 .containsExactly("7946/tcp", "7946/udp");
-        assertThat(new Demands(wanted).ports()).hasSize(4);
+        assertThat(new HostRequirements(wanted).ports()).hasSize(4);
     }
 
     private List<String> graveWords() {
@@ -207,7 +207,7 @@ class HostPreflightTest {
 
     private void is(String name) {
         Address node = Address.of("node", name);
-        world.sees(node, new Seen.Present(Entries.NONE, Entries.NONE));
+        world.sees(node, new Observed.Present(Entries.NONE, Entries.NONE));
         changes.add(new Change.NoOp(node));
     }
 

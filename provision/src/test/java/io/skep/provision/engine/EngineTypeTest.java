@@ -2,16 +2,21 @@ package io.skep.provision.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.UnconfigureEngine;
+import io.skep.provision.engine.step.UpdateDockerGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -78,7 +83,7 @@ class EngineTypeTest {
     @Test
     void one_that_was_begun_with_other_settings_loses_them() {
         Entries seen = SPEC.with("log_driver", Values.text("local"));
-        NothingElse planned = new NothingElse().sees(ENGINE, new Seen.Present(seen, Entries.NONE));
+        NothingElse planned = new NothingElse().sees(ENGINE, new Observed.Present(seen, Entries.NONE));
 
         assertThat(type.steps(new Change.Create(ENGINE, SPEC, true), planned))
                 .contains(new ConfigureEngine(ENGINE, SPEC, Entries.NONE.with("log_driver", Values.text("local"))));
@@ -114,10 +119,10 @@ class EngineTypeTest {
         Difference version = new Difference("version", Values.text("19.03"), Values.text("20.10"), false);
         Difference running = new Difference("running", Values.bool(false), Values.bool(true), false);
         NothingElse fresh = new NothingElse()
-                .sees(ENGINE, new Seen.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
+                .sees(ENGINE, new Observed.Present(older, Entries.NONE.with("version", Values.text("19.03.1"))));
         NothingElse resumed = new NothingElse()
                 .began(ENGINE)
-                .sees(ENGINE, new Seen.Present(dead, Entries.NONE.with("former_version", Values.text("19.03.1"))));
+                .sees(ENGINE, new Observed.Present(dead, Entries.NONE.with("former_version", Values.text("19.03.1"))));
 
         assertThat(type.steps(new Change.Update(ENGINE, older, wanted, List.of(version)), fresh))
                 .containsExactly(new InstallEngine(ENGINE, wanted, "", "19.03.1"));
@@ -137,10 +142,10 @@ class EngineTypeTest {
 
         assertThat(type.steps(update, new NothingElse()))
                 .containsExactly(
-                        new AdmitUsers(ENGINE, Entries.NONE.with("users", one), Entries.NONE.with("users", both)));
+                        new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", one), Entries.NONE.with("users", both)));
         assertThat(type.steps(new Change.Create(ENGINE, SPEC.with("users", one), false), new NothingElse()))
                 .last()
-                .isEqualTo(new AdmitUsers(ENGINE, Entries.NONE.with("users", one), Entries.NONE));
+                .isEqualTo(new UpdateDockerGroup(ENGINE, Entries.NONE.with("users", one), Entries.NONE));
     }
 
     @Test
@@ -187,9 +192,9 @@ class EngineTypeTest {
                         delete, present().changes(new Change.Replace(HOST, driver("lab"), driver("lab"), List.of()))))
                 .isEmpty();
         assertThat(type.steps(delete, new NothingElse())).isEmpty();
-        assertThat(type.steps(delete, new NothingElse().sees(HOST, new Seen.Unreachable("no route"))))
+        assertThat(type.steps(delete, new NothingElse().sees(HOST, new Observed.Unreachable("no route"))))
                 .isEmpty();
-        assertThat(type.steps(delete, present().sees(ENGINE, new Seen.Unreachable("no route"))))
+        assertThat(type.steps(delete, present().sees(ENGINE, new Observed.Unreachable("no route"))))
                 .isEmpty();
     }
 
@@ -204,7 +209,7 @@ class EngineTypeTest {
     }
 
     private static NothingElse present() {
-        return new NothingElse().sees(HOST, new Seen.Present(driver("generic"), Entries.NONE));
+        return new NothingElse().sees(HOST, new Observed.Present(driver("generic"), Entries.NONE));
     }
 
     private static Entries driver(String name) {

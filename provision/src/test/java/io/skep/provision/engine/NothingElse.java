@@ -1,9 +1,9 @@
 package io.skep.provision.engine;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A plan with nothing in it but what a test puts in. */
-final class NothingElse implements Planned {
+public final class NothingElse implements PlanContext {
 
-    private final TreeMap<Address, Seen> seen = new TreeMap<>();
+    private final TreeMap<Address, Observed> seen = new TreeMap<>();
     private final TreeMap<Address, Change> changes = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
 
-    NothingElse sees(Address address, Seen what) {
+    NothingElse sees(Address address, Observed what) {
         seen.put(address, what);
         return this;
     }
@@ -48,8 +48,8 @@ final class NothingElse implements Planned {
     }
 
     @Override
-    public Seen seen(Address address) {
-        return seen.getOrDefault(address, new Seen.Absent());
+    public Observed seen(Address address) {
+        return seen.getOrDefault(address, new Observed.Absent());
     }
 
     @Override

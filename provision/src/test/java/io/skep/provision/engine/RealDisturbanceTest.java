@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ class RealDisturbanceTest {
         try (LabHost host = LabHost.start("disturbed", folder);
                 SshConnections connections = new SshConnections(Optional.empty())) {
             Path key = host.allowedKey("key", "-t", "ed25519");
-            FakeWorld world = new FakeWorld(folder)
+            FakeHostContext world = new FakeHostContext(folder)
                     .host("real", connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30)));
             host.inside(disturbance);
 

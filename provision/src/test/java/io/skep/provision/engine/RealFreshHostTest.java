@@ -7,7 +7,8 @@ import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
 import java.nio.file.Path;
@@ -75,7 +76,7 @@ class RealFreshHostTest {
 
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeWorld world;
+    private static FakeHostContext world;
 
     @BeforeAll
     static void start() throws Exception {
@@ -84,7 +85,7 @@ class RealFreshHostTest {
         Path key = host.allowedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeWorld(folder).host("real", connection);
+        world = new FakeHostContext(folder).host("real", connection);
     }
 
     @AfterAll

@@ -3,14 +3,17 @@ package io.skep.provision.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.engine.step.InstallEngine;
+import io.skep.provision.engine.step.PreloadImages;
+import io.skep.provision.engine.step.UninstallEngine;
+import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.ssh.SshConnections;
 import java.io.InputStream;
@@ -48,7 +51,7 @@ class RealRepositoryTest {
     private static LabHost repository;
     private static LabHost host;
     private static SshConnections connections;
-    private static FakeWorld world;
+    private static FakeHostContext world;
     private static String fingerprint = "";
 
     @BeforeAll
@@ -59,7 +62,7 @@ class RealRepositoryTest {
         Path key = host.allowedKey("key", "-t", "ed25519");
         connections = new SshConnections(Optional.empty());
         Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-        world = new FakeWorld(folder).host("real", connection);
+        world = new FakeHostContext(folder).host("real", connection);
     }
 
     @AfterAll
@@ -183,9 +186,9 @@ class RealRepositoryTest {
                         Map.of("url", "http://" + repository.address() + "/docker", "fingerprint", pinned)))));
     }
 
-    private static Seen.Present present(Entries spec) throws Exception {
-        return (Seen.Present)
-                new EngineType().look(world, new Target(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
+    private static Observed.Present present(Entries spec) throws Exception {
+        return (Observed.Present)
+                new EngineType().look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.empty(), Entries.NONE));
     }
 
     private static void install(Entries spec) throws Exception {

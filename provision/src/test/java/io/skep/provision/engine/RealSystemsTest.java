@@ -2,16 +2,18 @@ package io.skep.provision.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.step.ConfigureEngine;
+import io.skep.provision.engine.step.UnconfigureEngine;
 import io.skep.provision.facts.HostFacts;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.fake.FakeHostContext;
 import io.skep.provision.lab.LabHost;
 import io.skep.provision.lab.Local;
 import io.skep.provision.ssh.SshConnections;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The same engine block on real hosts of several systems; the usual one has {@link RealEngineTest}. */
+/** The same engine block on real hosts of several systems; the usual one has {@link io.skep.provision.engine.daemon.RealEngineTest}. */
 @Tag("slow")
 @Tag("systems")
 class RealSystemsTest {
@@ -53,7 +55,7 @@ class RealSystemsTest {
                 SshConnections connections = new SshConnections(Optional.empty())) {
             Path key = host.allowedKey("key", "-t", "ed25519");
             Connection connection = connections.connect("real", host.endpoint("admin", key), Duration.ofSeconds(30));
-            FakeWorld world = new FakeWorld(folder).host("real", connection);
+            FakeHostContext world = new FakeHostContext(folder).host("real", connection);
             assertThat(HostFacts.of(connection).init()).isEqualTo(init);
 
             run(world, TYPE.steps(new Change.Create(ENGINE, spec, false), new NothingElse()));
@@ -61,8 +63,8 @@ class RealSystemsTest {
             assertThat(host.inside(GREETING)).isEqualTo("it runs");
             assertThat(host.inside("tr '\\0' '\\n' < /proc/$(pidof dockerd)/environ"))
                     .contains("CANARY=it's \"quoted\"");
-            Seen.Present seen = (Seen.Present)
-                    TYPE.look(world, new Target(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
+            Observed.Present seen = (Observed.Present)
+                    TYPE.look(world, new RefreshTarget(ENGINE, Optional.of(spec), Optional.of(spec), Entries.NONE));
             assertThat(seen.values()).isEqualTo(spec);
             assertThat(Values.textOf(seen.outputs(), "version").orElseThrow()).startsWith(version);
 
@@ -92,7 +94,7 @@ class RealSystemsTest {
         return printed.lines().reduce("", (_, line) -> line);
     }
 
-    private static void run(FakeWorld world, List<Step> steps) throws Exception {
+    private static void run(FakeHostContext world, List<Step> steps) throws Exception {
         world.nextAct();
         for (Step step : steps) {
             step.run(world);

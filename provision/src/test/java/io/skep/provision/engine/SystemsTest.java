@@ -2,6 +2,8 @@ package io.skep.provision.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.provision.engine.installer.EngineInstaller;
+import io.skep.provision.engine.installer.registry.Installers;
 import io.skep.provision.facts.HostFacts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

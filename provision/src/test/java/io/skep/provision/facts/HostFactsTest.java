@@ -3,7 +3,7 @@ package io.skep.provision.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.fake.FakeHost;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,7 +48,7 @@ class HostFactsTest {
                         true));
         assertThat(facts.shown()).isEqualTo("debian 12");
         assertThat(host.changes()).isEmpty();
-        assertThat(FactsReading.COMMAND.changes()).isFalse();
+        assertThat(FactsReader.COMMAND.changes()).isFalse();
     }
 
     @Test
@@ -57,7 +57,7 @@ class HostFactsTest {
         FakeHost host = new FakeHost()
                 .answers(
                         "os-release",
-                        () -> new Output(
+                        () -> new CommandResult(
                                 0, readings.incrementAndGet() == 1 ? DEBIAN : DEBIAN.replace("ip_vs=yes\n", ""), ""));
 
         HostFacts first = HostFacts.of(host);
@@ -90,7 +90,7 @@ class HostFactsTest {
 
     @Test
     void what_a_host_does_not_tell_is_empty_and_never_a_guess() {
-        HostFacts facts = FactsReading.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
+        HostFacts facts = FactsReader.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
 
         assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", 1, "", "", 0, 0, false, false));
         assertThat(facts.shown()).isEqualTo("an unknown system");
@@ -99,7 +99,7 @@ class HostFactsTest {
 
     @Test
     void the_command_asks_where_each_fact_is_kept() {
-        assertThat(FactsReading.COMMAND.line())
+        assertThat(FactsReader.COMMAND.line())
                 .startsWith("sh -c '")
                 .contains(
                         ". /etc/os-release",

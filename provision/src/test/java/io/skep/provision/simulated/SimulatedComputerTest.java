@@ -3,7 +3,7 @@ package io.skep.provision.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -28,14 +28,14 @@ class SimulatedComputerTest {
     @Test
     void it_is_the_same_again_when_it_is_read_back() {
         computer.write("/etc/x", "ä\n".getBytes(StandardCharsets.UTF_8));
-        computer.leave("step-1", new Output(3, "out", ""));
+        computer.leave("step-1", new CommandResult(3, "out", ""));
         SimulatedComputer again = new SimulatedComputer("ubuntu-24.04", () -> "inactive");
 
         again.read(computer.text());
 
         assertThat(again.text()).isEqualTo(computer.text());
         assertThat(again.file("/etc/x")).contains("ä\n".getBytes(StandardCharsets.UTF_8));
-        assertThat(again.left("step-1")).map(Output::exit).contains(3);
+        assertThat(again.left("step-1")).map(CommandResult::exit).contains(3);
         assertThat(again.engineRuns()).isFalse();
     }
 }

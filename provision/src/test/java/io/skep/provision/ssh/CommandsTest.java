@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.provision.lab.LabHost;
@@ -73,9 +73,9 @@ class CommandsTest {
     void a_failed_command_is_an_output_and_a_changing_one_is_refused_while_looking() throws Exception {
         Connection connection = connect("root");
 
-        Output output = connection.run(Command.changing("sh", "-c", "echo out; echo err >&2; exit 3"));
+        CommandResult output = connection.run(Command.changing("sh", "-c", "echo out; echo err >&2; exit 3"));
 
-        assertThat(output).isEqualTo(new Output(3, "out\n", "err\n"));
+        assertThat(output).isEqualTo(new CommandResult(3, "out\n", "err\n"));
         assertThat(connection.run(Command.changing("sh", "-c", "kill -9 $$")).exit())
                 .isEqualTo(137);
         assertThatThrownBy(() -> connection.look(Command.changing("true")))
@@ -119,7 +119,7 @@ class CommandsTest {
     @Test
     void fifty_commands_at_once_share_one_connection() throws Exception {
         Connection connection = connect("root");
-        List<Future<Output>> outputs = new ArrayList<>();
+        List<Future<CommandResult>> outputs = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < 50; index++) {
                 Command command = Command.reading("echo", Integer.toString(index));
@@ -183,7 +183,7 @@ class CommandsTest {
                         + " kill -9 $(ps -o ppid= -p $PPID); sleep 5";
 
         host.inside("rm -f /var/tmp/count");
-        Output looked = connection.look(Command.reading("sh", "-c", cut));
+        CommandResult looked = connection.look(Command.reading("sh", "-c", cut));
         String afterLook = host.inside("cat /var/tmp/count");
         host.inside("rm -f /var/tmp/count");
         assertThatThrownBy(() -> connection.run(Command.changing("sh", "-c", cut)))

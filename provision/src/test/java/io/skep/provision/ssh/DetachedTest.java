@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.lab.LabHost;
 import java.io.BufferedReader;
@@ -61,8 +61,8 @@ class DetachedTest {
         List<String> lines = new CopyOnWriteArrayList<>();
         Command command = script("echo one; sleep 1; echo two >&2; printf three; date +%N");
 
-        Output first = connect(user).runDetached("kept-" + user, command, lines::add);
-        Output again = connect(user).runDetached("kept-" + user, command, line -> {});
+        CommandResult first = connect(user).runDetached("kept-" + user, command, lines::add);
+        CommandResult again = connect(user).runDetached("kept-" + user, command, line -> {});
 
         assertThat(first.out()).startsWith("one\ntwo\nthree");
         assertThat(lines).hasSize(3).startsWith("one", "two");
@@ -73,11 +73,11 @@ class DetachedTest {
     void one_that_failed_and_whose_result_was_told_runs_again_when_asked_again() throws Exception {
         Command command = script("[ -e /var/tmp/mended ] && exit 0; touch /var/tmp/mended; printf broken; exit 7");
 
-        Output first = connect("root").runDetached("failed", command, line -> {});
-        Output again = connect("root").runDetached("failed", command, line -> {});
+        CommandResult first = connect("root").runDetached("failed", command, line -> {});
+        CommandResult again = connect("root").runDetached("failed", command, line -> {});
 
-        assertThat(first).isEqualTo(new Output(7, "broken", ""));
-        assertThat(again).isEqualTo(new Output(0, "", ""));
+        assertThat(first).isEqualTo(new CommandResult(7, "broken", ""));
+        assertThat(again).isEqualTo(new CommandResult(0, "", ""));
     }
 
     @Test
@@ -100,7 +100,7 @@ class DetachedTest {
             client.destroyForcibly().waitFor();
         }
 
-        Output output = connect("root").runDetached("killed", script(script), line -> {});
+        CommandResult output = connect("root").runDetached("killed", script(script), line -> {});
 
         assertThat(output.out()).isEqualTo("1\n2\n3\n4\n5\n6\n7\n8\n");
         assertThat(host.inside("cat /var/tmp/runs")).isEqualTo("run");
@@ -109,14 +109,14 @@ class DetachedTest {
     @Test
     void many_starters_of_one_id_run_it_once() throws Exception {
         Command command = script("echo run >> /var/tmp/once; sleep 0.5; echo done");
-        List<Future<Output>> outputs = new ArrayList<>();
+        List<Future<CommandResult>> outputs = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int index = 0; index < 6; index++) {
                 outputs.add(threads.submit(() -> connect("root").runDetached("once", command, line -> {})));
             }
         }
 
-        for (Future<Output> output : outputs) {
+        for (Future<CommandResult> output : outputs) {
             assertThat(output.get().out()).isEqualTo("done\n");
         }
         assertThat(host.inside("cat /var/tmp/once")).isEqualTo("run");
@@ -127,7 +127,7 @@ class DetachedTest {
         List<String> lines = new CopyOnWriteArrayList<>();
         String cut = "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
 
-        Output output = connect("root").runDetached("cut", script(cut), lines::add);
+        CommandResult output = connect("root").runDetached("cut", script(cut), lines::add);
 
         assertThat(output.out()).isEqualTo("1\n2\n3\n4\n5\n6\n");
         assertThat(lines).containsExactly("1", "2", "3", "4", "5", "6");
@@ -154,7 +154,7 @@ class DetachedTest {
                 .replace("/run/systemd/system", "/none");
         host.inside("sh -c '" + start.replace("'", "'\\''") + "'");
 
-        Output output = connect("root").runDetached("no-systemd", script("echo another"), line -> {});
+        CommandResult output = connect("root").runDetached("no-systemd", script("echo another"), line -> {});
 
         assertThat(output.out()).startsWith("alone\n");
     }

@@ -37,13 +37,13 @@ final class InnerCommand extends AbstractCommandSupport {
     }
 
     private int status(Process process) throws InterruptedException {
-        Pump.start(() -> {
+        StreamPump.start(() -> {
             try (OutputStream feed = process.getOutputStream()) {
                 pass(getInputStream(), feed);
             }
         });
-        Pump printing = Pump.start(() -> pass(process.getInputStream(), getOutputStream()));
-        Pump complaining = Pump.start(() -> pass(process.getErrorStream(), getErrorStream()));
+        StreamPump printing = StreamPump.start(() -> pass(process.getInputStream(), getOutputStream()));
+        StreamPump complaining = StreamPump.start(() -> pass(process.getErrorStream(), getErrorStream()));
         int status = process.waitFor();
         return printing.ended(LAST_WORDS) && complaining.ended(LAST_WORDS) ? status : 255;
     }

@@ -34,7 +34,7 @@ import org.apache.sshd.sftp.server.SftpSubsystemFactory;
  * An SSH server within the test, on a free port of this machine: commands run in a shell of the test's own user, SFTP is in the test's
  * own files, connections are passed on like a bastion does it.
  */
-final class InnerServer implements AutoCloseable {
+public final class InnerServer implements AutoCloseable {
 
     /** What {@code password} is for every user. */
     static final String PASSWORD = "correct horse";
@@ -77,7 +77,7 @@ final class InnerServer implements AutoCloseable {
     }
 
     /** Starts one; its keys are made in {@code folder}. */
-    static InnerServer start(Path folder, String name) throws IOException {
+    public static InnerServer start(Path folder, String name) throws IOException {
         InnerServer made = new InnerServer(folder, name);
         made.server.start();
         return made;
@@ -133,7 +133,7 @@ final class InnerServer implements AutoCloseable {
     }
 
     /** From now on it takes certificates that this key signed, and nothing else. */
-    InnerServer trusting(Path authority) throws IOException {
+    public InnerServer trusting(Path authority) throws IOException {
         String line = Files.readString(authority);
         server.setPublickeyAuthenticator((_, offered, _) ->
                 offered instanceof OpenSshCertificate certificate && same(certificate.getCaPubKey(), line));
@@ -141,17 +141,17 @@ final class InnerServer implements AutoCloseable {
     }
 
     /** From now on it shows this certificate for its host key. */
-    InnerServer showing(Path certificate) {
+    public InnerServer showing(Path certificate) {
         server.setHostKeyCertificateProvider(new FileHostKeyCertificateProvider(certificate));
         return this;
     }
 
-    InnerServer passingNothingOn() {
+    public InnerServer passingNothingOn() {
         server.setForwardingFilter(RejectAllForwardingFilter.INSTANCE);
         return this;
     }
 
-    int port() {
+    public int port() {
         return server.getPort();
     }
 
@@ -161,23 +161,23 @@ final class InnerServer implements AutoCloseable {
     }
 
     /** How often somebody has logged in. */
-    int logins() {
+    public int logins() {
         return logins.get();
     }
 
     /** Breaks every connection, as a restart would. */
-    void breakConnections() throws IOException {
+    public void breakConnections() throws IOException {
         for (Session session : server.getActiveSessions()) {
             session.close(true);
         }
     }
 
-    Path hostKey() {
+    public Path hostKey() {
         return hostKey;
     }
 
     /** How it is reached as root, whom no command needs sudo for. */
-    Endpoint endpoint() throws IOException {
+    public Endpoint endpoint() throws IOException {
         return endpoint("root");
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -56,7 +56,7 @@ class LoginShellTest {
                     .matches("exec( [\\w/:=.-]+| '[ -&(-~]{0,1000}')+")
                     .doesNotContain("!", "\\\\", "\\'");
         }
-        assertThat(connect().look(command)).isEqualTo(new Output(0, AWKWARD, ""));
+        assertThat(connect().look(command)).isEqualTo(new CommandResult(0, AWKWARD, ""));
     }
 
     @Test
@@ -67,7 +67,7 @@ class LoginShellTest {
                 Command.changing("sh", "-c", "cat; echo err >&2; exit 3").fed("in\n".getBytes(UTF_8));
         List<String> lines = new CopyOnWriteArrayList<>();
 
-        assertThat(connect().run(command)).isEqualTo(new Output(3, "in\n", "err\n"));
+        assertThat(connect().run(command)).isEqualTo(new CommandResult(3, "in\n", "err\n"));
         assertThat(connect().run(command, lines::add, lines::add)).isEqualTo(3);
         assertThat(lines).containsExactlyInAnyOrder("in", "err");
     }

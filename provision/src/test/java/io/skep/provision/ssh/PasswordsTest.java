@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Endpoint;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,12 +81,12 @@ class PasswordsTest {
         Endpoint endpoint = server.runningWith(asking).endpointWithSudo("ann", "hush");
         Command command = Command.changing("cat").fed("first\nlast".getBytes(StandardCharsets.UTF_8));
 
-        Output asked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        CommandResult asked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
         connections.close();
         sudo(":");
-        Output notAsked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
+        CommandResult notAsked = connections.connect("alpha", endpoint, Duration.ZERO).run(command);
 
-        assertThat(asked).isEqualTo(new Output(0, "first\nlast", ""));
+        assertThat(asked).isEqualTo(new CommandResult(0, "first\nlast", ""));
         assertThat(notAsked).isEqualTo(asked);
     }
 

@@ -10,6 +10,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.auth.SafeAlgorithms;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,11 +45,11 @@ class ScriptsTest {
 
         assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
                 .hasMessageContaining("guest on alpha may not become root");
-        shell.checkStarted(new Exec.Ended(1, err, Optional.empty(), Optional.empty()));
+        shell.checkStarted(new RemoteExec.Ended(1, err, Optional.empty(), Optional.empty()));
     }
 
-    private static Exec.Ended notStarted(String printed) {
-        return new Exec.Ended(1, "", Optional.empty(), Optional.of(printed));
+    private static RemoteExec.Ended notStarted(String printed) {
+        return new RemoteExec.Ended(1, "", Optional.empty(), Optional.of(printed));
     }
 
     @Test

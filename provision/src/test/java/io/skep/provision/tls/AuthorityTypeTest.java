@@ -3,18 +3,18 @@ package io.skep.provision.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Differ;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
-import io.skep.plans.state.form.SecretDigest;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.fake.FakeHostContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -37,16 +37,16 @@ class AuthorityTypeTest {
     @TempDir
     private Path folder;
 
-    private FakeWorld world = new FakeWorld(Path.of(""));
+    private FakeHostContext world = new FakeHostContext(Path.of(""));
 
     @BeforeEach
     void a_world() {
-        world = new FakeWorld(folder);
+        world = new FakeHostContext(folder);
     }
 
     @Test
     void its_keys_are_for_the_owner_alone_and_a_second_run_changes_nothing() throws Exception {
-        assertThat(TYPE.look(world, target(body(Map.of()), Entries.NONE))).isInstanceOf(Seen.Absent.class);
+        assertThat(TYPE.look(world, target(body(Map.of()), Entries.NONE))).isInstanceOf(Observed.Absent.class);
 
         Entries outputs = make(body(Map.of()));
         String first = Files.readString(file());
@@ -123,20 +123,20 @@ class AuthorityTypeTest {
         Files.delete(file());
 
         assertThat(differences(body(Map.of()), body(Map.of()), outputs)).isEmpty();
-        Seen seen = TYPE.look(world, target(body(Map.of()), outputs));
-        assertThat(AuthorityType.signs(seen, new Change.NoOp(Authority.ADDRESS)))
+        Observed seen = TYPE.look(world, target(body(Map.of()), outputs));
+        assertThat(AuthorityType.signs(seen, new Change.NoOp(CertificateAuthority.ADDRESS)))
                 .isFalse();
         Change rotated = new Change.Update(
-                Authority.ADDRESS,
+                CertificateAuthority.ADDRESS,
                 Entries.NONE,
                 Entries.NONE,
                 List.of(new Difference("rotation", Value.NOTHING, Values.text("1"), false)));
         assertThat(AuthorityType.signs(seen, rotated)).isTrue();
         Change settled = new Change.Update(
-                Authority.ADDRESS,
+                CertificateAuthority.ADDRESS,
                 Entries.NONE,
                 Entries.NONE,
-                List.of(new Difference("certificate", AuthoritySight.SETTLED, Values.text("valid"), false)));
+                List.of(new Difference("certificate", ObservedAuthority.SETTLED, Values.text("valid"), false)));
         assertThat(AuthorityType.signs(seen, settled)).isFalse();
         assertThatThrownBy(() -> client(true))
                 .isInstanceOf(UserError.class)
@@ -145,8 +145,8 @@ class AuthorityTypeTest {
 
     @Test
     void one_of_the_users_own_is_taken_up_and_its_key_must_fit() throws Exception {
-        Root own = new Issuing(new SecureRandom(), world.now()).authority("own", KeyType.EC, Duration.ofDays(900));
-        Root other = new Issuing(new SecureRandom(), world.now()).authority("other", KeyType.EC, Duration.ofDays(900));
+        CaCertificate own = new CertificateIssuer(new SecureRandom(), world.now()).authority("own", KeyType.EC, Duration.ofDays(900));
+        CaCertificate other = new CertificateIssuer(new SecureRandom(), world.now()).authority("other", KeyType.EC, Duration.ofDays(900));
 
         Entries outputs = make(own(own, own));
 
@@ -154,7 +154,7 @@ class AuthorityTypeTest {
         assertThat(differences(own(own, own), own(own, own), outputs)).isEmpty();
         assertThat(differences(own(other, other), own(own, own), outputs)).contains("ca.certificate");
         Files.delete(file());
-        assertThatThrownBy(() -> new MakeAuthority(Authority.ADDRESS, own(own, other)).run(world))
+        assertThatThrownBy(() -> new CreateAuthority(CertificateAuthority.ADDRESS, own(own, other)).run(world))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("\"ca.key\" is not the key of \"ca.certificate\"")
                 .hasMessageNotContaining("PRIVATE");
@@ -184,7 +184,7 @@ class AuthorityTypeTest {
         assertThat(Files.readString(files.resolve("key.pem"))).isNotEqualTo(key);
         new RemoveClient(ALICE).run(world);
         assertThat(files).doesNotExist();
-        new RemoveAuthority(Authority.ADDRESS).run(world);
+        new RemoveAuthority(CertificateAuthority.ADDRESS).run(world);
         assertThat(folder.resolve(".skep/tls")).doesNotExist();
     }
 
@@ -201,17 +201,17 @@ class AuthorityTypeTest {
     }
 
     private Entries make(Entries spec) throws Exception {
-        return new MakeAuthority(Authority.ADDRESS, spec).run(world);
+        return new CreateAuthority(CertificateAuthority.ADDRESS, spec).run(world);
     }
 
     private void client(boolean anew) {
-        new GiveCertificate(ALICE, clientSpec(), anew).run(world);
+        new IssueClientCertificate(ALICE, clientSpec(), anew).run(world);
     }
 
     private String standing() throws Exception {
-        Seen seen = CLIENT.look(
-                world, new Target(ALICE, Optional.of(clientSpec()), Optional.of(clientSpec()), Entries.NONE));
-        return seen instanceof Seen.Present(Entries values, Entries _)
+        Observed seen = CLIENT.look(
+                world, new RefreshTarget(ALICE, Optional.of(clientSpec()), Optional.of(clientSpec()), Entries.NONE));
+        return seen instanceof Observed.Present(Entries values, Entries _)
                 ? Values.textOf(values, "certificate").orElseThrow()
                 : "absent";
     }
@@ -220,14 +220,14 @@ class AuthorityTypeTest {
         return Entries.of(Map.of("key_type", Values.text("ec"), "certificate", Values.text("valid")));
     }
 
-    private Authority kept() {
+    private CertificateAuthority kept() {
         return new AuthorityFile(world.ownFolder()).read().orElseThrow();
     }
 
     private List<String> differences(Entries wanted, Entries recorded, Entries outputs) throws Exception {
-        Seen seen =
-                TYPE.look(world, new Target(Authority.ADDRESS, Optional.of(wanted), Optional.of(recorded), outputs));
-        return seen instanceof Seen.Present(Entries values, Entries _)
+        Observed seen =
+                TYPE.look(world, new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(wanted), Optional.of(recorded), outputs));
+        return seen instanceof Observed.Present(Entries values, Entries _)
                 ? new Differ(new SecretDigest("salt"))
                         .differences(TYPE.schema(), wanted, recorded, values).stream()
                                 .map(Difference::path)
@@ -235,15 +235,15 @@ class AuthorityTypeTest {
                 : List.of("absent");
     }
 
-    private static Target target(Entries wanted, Entries outputs) {
-        return new Target(Authority.ADDRESS, Optional.of(wanted), Optional.empty(), outputs);
+    private static RefreshTarget target(Entries wanted, Entries outputs) {
+        return new RefreshTarget(CertificateAuthority.ADDRESS, Optional.of(wanted), Optional.empty(), outputs);
     }
 
     private static Entries body(Map<String, Value> written) {
         return AuthoritySpec.of(Entries.of(written));
     }
 
-    private static Entries own(Root certificate, Root key) {
+    private static Entries own(CaCertificate certificate, CaCertificate key) {
         Value secret = new Value.Secret(
                 Values.text(Pem.of(key.key().orElseThrow())), new Value.Source("var.key", Entries.NONE));
         return body(Map.of(

@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 class CertificateCheckTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
-    private static final Issuing ISSUING = new Issuing(new SecureRandom(), NOW);
-    private static final Root ROOT = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(3650));
-    private static final SortedSet<String> NAMES = Names.of(List.of("alpha", "10.0.0.5"));
+    private static final CertificateIssuer ISSUING = new CertificateIssuer(new SecureRandom(), NOW);
+    private static final CaCertificate ROOT = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(3650));
+    private static final SortedSet<String> NAMES = SubjectAltNames.of(List.of("alpha", "10.0.0.5"));
 
     private final String year = server(Duration.ofDays(365));
 
     @Test
     void a_certificate_that_fits_is_valid_with_names_to_spare() {
         assertThat(judged(year, NOW)).isEqualTo("valid");
-        assertThat(new CertificateCheck(List.of(ROOT.certificate()), "ec", Names.of(List.of("alpha")), false)
+        assertThat(new CertificateCheck(List.of(ROOT.certificate()), "ec", SubjectAltNames.of(List.of("alpha")), false)
                         .judged(year, NOW))
                 .isEqualTo("valid");
     }
@@ -48,7 +48,7 @@ class CertificateCheckTest {
 
     @Test
     void what_is_wrong_with_it_is_named() {
-        Root other = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(3650));
+        CaCertificate other = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(3650));
         X509Certificate root = ROOT.certificate();
 
         assertThat(judged("", NOW)).isEqualTo("missing");
@@ -56,7 +56,7 @@ class CertificateCheckTest {
                 .isEqualTo("unreadable");
         assertThat(new CertificateCheck(List.of(other.certificate()), "ec", NAMES, false).judged(year, NOW))
                 .isEqualTo("of another authority");
-        assertThat(new CertificateCheck(List.of(root), "ec", Names.of(List.of("alpha", "10.0.0.6", "Web")), false)
+        assertThat(new CertificateCheck(List.of(root), "ec", SubjectAltNames.of(List.of("alpha", "10.0.0.6", "Web")), false)
                         .judged(year, NOW))
                 .isEqualTo("without 10.0.0.6, web");
         assertThat(new CertificateCheck(List.of(root), "rsa", NAMES, false).judged(year, NOW))
@@ -69,12 +69,12 @@ class CertificateCheckTest {
 
     @Test
     void names_are_host_names_and_addresses() {
-        assertThat(Names.of(List.of("B.example", "b.EXAMPLE", "::1", "0:0:0:0:0:0:0:1", "")))
+        assertThat(SubjectAltNames.of(List.of("B.example", "b.EXAMPLE", "::1", "0:0:0:0:0:0:0:1", "")))
                 .containsExactly("0:0:0:0:0:0:0:1", "b.example");
-        assertThat(Names.fits("*.example.org")).isTrue();
-        assertThat(Names.fits("10.0.0.1")).isTrue();
-        assertThat(Names.fits("two words")).isFalse();
-        assertThat(Names.fits("https://x")).isFalse();
+        assertThat(SubjectAltNames.fits("*.example.org")).isTrue();
+        assertThat(SubjectAltNames.fits("10.0.0.1")).isTrue();
+        assertThat(SubjectAltNames.fits("two words")).isFalse();
+        assertThat(SubjectAltNames.fits("https://x")).isFalse();
     }
 
     private static String server(Duration valid) {

@@ -6,7 +6,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.fake.FakeWorld;
+import io.skep.provision.fake.FakeHostContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class HandshakeTest {
     @TempDir
     private Path folder;
 
-    private FakeWorld world = new FakeWorld(Path.of(""));
+    private FakeHostContext world = new FakeHostContext(Path.of(""));
     private final AtomicBoolean over = new AtomicBoolean();
     private final List<AutoCloseable> open = Collections.synchronizedList(new ArrayList<>());
     private volatile SSLContext engine = SSLContext.getDefault();
@@ -51,7 +51,7 @@ class HandshakeTest {
 
     @BeforeEach
     void an_authority_a_server_and_a_client() throws Exception {
-        world = new FakeWorld(folder);
+        world = new FakeHostContext(folder);
         // The JDK looks at its own clock.
         world.pause(Duration.between(world.now(), java.time.Instant.now()));
         authority("");
@@ -128,19 +128,19 @@ class HandshakeTest {
         Map<String, Value> written = rotation.isEmpty()
                 ? Map.of("overlap", Values.text("5m"))
                 : Map.of("overlap", Values.text("5m"), "rotate", Entries.of(Map.of("ca", Values.text(rotation))));
-        new MakeAuthority(Authority.ADDRESS, AuthoritySpec.of(Entries.of(written))).run(world);
+        new CreateAuthority(CertificateAuthority.ADDRESS, AuthoritySpec.of(Entries.of(written))).run(world);
     }
 
     private void client() {
-        new GiveCertificate(ALICE, Entries.of(Map.of("key_type", Values.text("ec"))), false).run(world);
+        new IssueClientCertificate(ALICE, Entries.of(Map.of("key_type", Values.text("ec"))), false).run(world);
     }
 
     /** As the engine's own step does: the certificate stays while it is in order. */
     private void restart() throws Exception {
-        Authority authority = ServerCertificate.authority(world);
-        ServerCertificate server = new ServerCertificate(TLS, Names.of(List.of("localhost", "127.0.0.1")));
+        CertificateAuthority authority = ServerCertificate.authority(world);
+        ServerCertificate server = new ServerCertificate(TLS, SubjectAltNames.of(List.of("localhost", "127.0.0.1")));
         if (!server.judged(authority, certificate, world.now()).equals(ServerCertificate.VALID)) {
-            Issued issued = server.issued(world, "alpha");
+            IssuedCertificate issued = server.issued(world, "alpha");
             certificate = Pem.of(issued.certificate());
             serverKey = issued.key().orElseThrow();
         }

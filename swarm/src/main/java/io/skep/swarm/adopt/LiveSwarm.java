@@ -1,7 +1,7 @@
 package io.skep.swarm.adopt;
 
 import io.skep.plans.resource.Address;
-import io.skep.swarm.document.Adopted;
+import io.skep.swarm.document.AdoptedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,17 +19,17 @@ import java.util.TreeMap;
  * @param left what stays outside the topology, one sentence each
  */
 public record LiveSwarm(
-        Optional<Adopted> swarm,
-        SortedMap<Address, Adopted> nodes,
-        SortedMap<Address, Adopted> legacy,
-        List<Adopted> objects,
-        List<Member> members,
+        Optional<AdoptedResource> swarm,
+        SortedMap<Address, AdoptedResource> nodes,
+        SortedMap<Address, AdoptedResource> legacy,
+        List<AdoptedResource> objects,
+        List<SwarmMember> members,
         List<String> left) {
 
     /** The blocks to be written into those of the hosts: what each is in the swarm, and in a legacy one. */
-    public SortedMap<Address, List<Adopted>> blocks() {
-        TreeMap<Address, List<Adopted>> blocks = new TreeMap<>();
-        for (SortedMap<Address, Adopted> all : List.of(nodes, legacy)) {
+    public SortedMap<Address, List<AdoptedResource>> blocks() {
+        TreeMap<Address, List<AdoptedResource>> blocks = new TreeMap<>();
+        for (SortedMap<Address, AdoptedResource> all : List.of(nodes, legacy)) {
             all.forEach((host, block) ->
                     blocks.computeIfAbsent(host, _ -> new ArrayList<>()).add(block));
         }

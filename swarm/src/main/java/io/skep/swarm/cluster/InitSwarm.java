@@ -1,14 +1,20 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,18 +36,18 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
 
     @Override
     public String title() {
-        return "Begin the swarm on " + Names.shown(host);
+        return "Begin the swarm on " + ObjectNames.shown(host);
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
-        EngineApi engine = Engines.act(world, host);
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.act(world, host);
         Membership before = Membership.of(engine);
         if (before.inactive()) {
             Entries wanted = world.resolve(spec);
             NodeAddresses addresses = NodeAddresses.of(world, host, node);
             PoolRoutes.check(world, host, wanted);
-            engine.post(Route.to("/swarm/init"), ClusterDocument.init(wanted, addresses, world.ownership()));
+            engine.post(ApiPath.to("/swarm/init"), SwarmDocument.init(wanted, addresses, world.ownership()));
             world.say("The swarm advertises " + addresses.advertise());
         } else if (before.locked() && Cluster.id(world).isPresent()) {
             throw new RemoteException(Autolock.advice(host), false);
@@ -51,11 +57,11 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
         Membership membership = Patience.until(
                 world,
                 LIMIT,
-                Names.shown(host) + ": the swarm it began has no leader",
+                ObjectNames.shown(host) + ": the swarm it began has no leader",
                 () -> Optional.of(Membership.of(engine))
-                        .filter(now -> now.manager() && !now.leaderless() && !Authority.changing(now.cluster())));
+                        .filter(now -> now.manager() && !now.leaderless() && !SwarmCa.changing(now.cluster())));
         Optional<String> foreign =
-                OwnLabels.foreign(membership.cluster().path("Spec").path("Labels"), world.ownership());
+                OwnerLabels.foreign(membership.cluster().path("Spec").path("Labels"), world.ownership());
         if (foreign.isPresent()) {
             throw taken("is in a swarm already and " + foreign.get());
         }
@@ -64,7 +70,7 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
 
     private RemoteException taken(String why) {
         return new RemoteException(
-                Names.shown(host) + " " + why.strip()
+                ObjectNames.shown(host) + " " + why.strip()
                         + "; make it leave (docker swarm leave --force) or take it out of the topology",
                 false);
     }

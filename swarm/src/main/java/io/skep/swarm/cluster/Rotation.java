@@ -2,9 +2,9 @@ package io.skep.swarm.cluster;
 
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Seeing;
-import io.skep.swarm.document.Writing;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.engineapi.ApiPath;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -31,8 +31,8 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
     }
 
     /** Where the settings are sent, with what is made anew by being asked for. */
-    Route route() {
-        Route route = Route.to("/swarm/update");
+    ApiPath route() {
+        ApiPath route = ApiPath.to("/swarm/update");
         if (tokens) {
             route = route.with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
         }
@@ -48,11 +48,11 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
     }
 
     /** What the labels tell; the certificate authority's only once every node has the new one. */
-    static Seeing seen(JsonNode cluster) {
+    static ObservedValues seen(JsonNode cluster) {
         JsonNode labels = cluster.path("Spec").path("Labels");
-        Seeing seeing = new Seeing();
+        ObservedValues seeing = new ObservedValues();
         for (String name : NAMES) {
-            if (!name.equals(AUTHORITY) || !Authority.changing(cluster)) {
+            if (!name.equals(AUTHORITY) || !SwarmCa.changing(cluster)) {
                 seeing.text(name, labels.path(LABEL + name));
             }
         }
@@ -61,7 +61,7 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
 
     /** The swarm's spec asks for another root certificate of its own making. */
     static void renew(ObjectNode spec) {
-        ObjectNode config = Writing.inner(spec, "CAConfig");
+        ObjectNode config = DocumentWriter.inner(spec, "CAConfig");
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);
     }
 

@@ -1,11 +1,12 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
+import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -34,8 +35,8 @@ public final class SwarmBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(Item item) {
-        new ClusterCheck(
+    public List<Resource> resources(EvaluatedBlock item) {
+        new SwarmValidator(
                         item.body(),
                         (path, what) -> item.problems()
                                 .error(

@@ -52,12 +52,12 @@ final class SwarmSchema {
                             Rotation.AFTER_JOIN,
                             new Type.Bool(),
                             "Whether to rotate the join tokens after each apply that joins nodes."))
-            .withAttributes(Setting.ALL.stream().map(Setting::attribute).toList())
+            .withAttributes(SwarmSetting.ALL.stream().map(SwarmSetting::attribute).toList())
             .withBlock("external_ca", false, true, EXTERNAL_CA)
             .withBlock("ca", false, false, CA)
             .withBlock("rotate", false, false, ROTATE)
-            .withBlock(Upgrades.BLOCK, false, false, Upgrades.SCHEMA)
-            .withBlock(UsualLog.BLOCK, false, false, UsualLog.SCHEMA);
+            .withBlock(UpgradePolicy.BLOCK, false, false, UpgradePolicy.SCHEMA)
+            .withBlock(DefaultLogging.BLOCK, false, false, DefaultLogging.SCHEMA);
 
     private SwarmSchema() {}
 }

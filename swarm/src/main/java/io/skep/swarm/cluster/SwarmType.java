@@ -1,19 +1,24 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Words;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.NodeAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,26 +71,26 @@ public final class SwarmType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         if (Cluster.id(window).isEmpty()) {
             return lookAround(window, target);
         }
         return switch (Managers.find(window)) {
             case Managers.Found.Reached reached -> {
-                Seen seen = seen(window, target, reached.host(), reached.membership());
+                Observed seen = seen(window, target, reached.host(), reached.membership());
                 yield abandoned(window, target, reached.host())
-                                && seen instanceof Seen.Present(Entries values, Entries outputs)
-                        ? new Seen.Present(values.with(ABANDONED, Values.bool(true)), outputs)
+                                && seen instanceof Observed.Present(Entries values, Entries outputs)
+                        ? new Observed.Present(values.with(ABANDONED, Values.bool(true)), outputs)
                         : seen;
             }
-            case Managers.Found.Gone() -> new Seen.Absent();
-            case Managers.Found.Silent(String why, var _) -> new Seen.Unreachable(why);
+            case Managers.Found.Gone() -> new Observed.Absent();
+            case Managers.Found.Silent(String why, var _) -> new Observed.Unreachable(why);
         };
     }
 
-    private static boolean abandoned(Window window, Target target, Address manager) {
+    private static boolean abandoned(ReadContext window, RefreshTarget target, Address manager) {
         return window.unwanted(manager.as("node"))
-                && !target.outputs().entries().containsKey(OwnLabels.TAKEN_UP)
+                && !target.outputs().entries().containsKey(OwnerLabels.TAKEN_UP)
                 && Stream.of("node", "network", "secret", "config")
                         .allMatch(kind -> window.outputs(kind).isEmpty());
     }
@@ -97,50 +102,50 @@ public final class SwarmType implements ResourceType {
     }
 
     /** Nothing is recorded: a swarm that a broken-off run began is found by its labels on the hosts that are known. */
-    private static Seen lookAround(Window window, Target target) throws InterruptedException {
+    private static Observed lookAround(ReadContext window, RefreshTarget target) throws InterruptedException {
         Optional<String> silent = Optional.empty();
         for (Address host : window.outputs("host").keySet()) {
             if (!mayHaveEngine(window, host)) {
                 continue;
             }
             try {
-                Membership membership = Membership.of(Engines.look(window, host));
+                Membership membership = Membership.of(HostEngines.look(window, host));
                 JsonNode labels = membership.cluster().path("Spec").path("Labels");
                 if (membership.manager()
-                        && OwnLabels.foreign(labels, window.ownership()).isEmpty()) {
+                        && OwnerLabels.foreign(labels, window.ownership()).isEmpty()) {
                     return seen(window, target, host, membership);
                 }
             } catch (RemoteException error) {
-                silent = Optional.of(Words.of(error));
+                silent = Optional.of(ErrorText.of(error));
             }
         }
         return silent.isPresent() && target.recorded().isPresent()
-                ? new Seen.Unreachable(silent.get())
-                : new Seen.Absent();
+                ? new Observed.Unreachable(silent.get())
+                : new Observed.Absent();
     }
 
     /** A swarm is looked at after the engines of its managers; what was a manager may be wanted as a worker by now. */
-    private static boolean mayHaveEngine(Window window, Address host) {
+    private static boolean mayHaveEngine(ReadContext window, Address host) {
         Address engine = host.as("engine");
-        return window.seen(engine) instanceof Seen.Present
+        return window.seen(engine) instanceof Observed.Present
                 || !window.outputs(engine).entries().isEmpty();
     }
 
-    private static Seen seen(Window window, Target target, Address host, Membership membership) {
+    private static Observed seen(ReadContext window, RefreshTarget target, Address host, Membership membership) {
         JsonNode cluster = membership.cluster();
-        Optional<String> foreign = OwnLabels.foreign(
+        Optional<String> foreign = OwnerLabels.foreign(
                 cluster.path("Spec").path("Labels"),
                 window.ownership(),
                 target.outputs(),
                 Cluster.ID,
                 membership.clusterId());
         if (foreign.isPresent()) {
-            return new Seen.Foreign("the swarm that " + host + " manages is not ours: " + foreign.get());
+            return new Observed.Foreign("the swarm that " + host + " manages is not ours: " + foreign.get());
         }
-        Entries outputs = OwnLabels.kept(target.outputs(), Cluster.outputs(membership, host));
+        Entries outputs = OwnerLabels.kept(target.outputs(), Cluster.outputs(membership, host));
         Optional<String> begunOn = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
-        return new Seen.Present(
-                ClusterDocument.seen(cluster, target),
+        return new Observed.Present(
+                SwarmDocument.seen(cluster, target),
                 begunOn.isPresent()
                         ? outputs.with(Cluster.FIRST_MANAGER, target.outputs().get(Cluster.FIRST_MANAGER))
                         : outputs);
@@ -148,44 +153,44 @@ public final class SwarmType implements ResourceType {
 
     /** One that was begun by hand, known by its id, on a host that manages it. */
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         List<String> silent = new ArrayList<>();
         for (Address host : window.outputs("host").keySet()) {
             try {
-                Membership membership = Membership.of(Engines.look(window, host));
+                Membership membership = Membership.of(HostEngines.look(window, host));
                 if (membership.manager() && membership.clusterId().equals(id)) {
                     Entries outputs =
-                            Entries.NONE.with(Cluster.ID, Values.text(id)).with(OwnLabels.TAKEN_UP, Values.bool(true));
-                    Target recorded = new Target(target.address(), target.wanted(), Optional.empty(), outputs);
+                            Entries.NONE.with(Cluster.ID, Values.text(id)).with(OwnerLabels.TAKEN_UP, Values.bool(true));
+                    RefreshTarget recorded = new RefreshTarget(target.address(), target.wanted(), Optional.empty(), outputs);
                     return Optional.of(seen(window, recorded, host, membership));
                 }
             } catch (RemoteException error) {
-                silent.add(Words.of(error));
+                silent.add(ErrorText.of(error));
             }
         }
-        return Optional.of(silent.isEmpty() ? new Seen.Absent() : new Seen.Unreachable(String.join("; ", silent)));
+        return Optional.of(silent.isEmpty() ? new Observed.Absent() : new Observed.Unreachable(String.join("; ", silent)));
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> created(address, after, planned);
             case Change.Update(Address address, Entries _, Entries after, var differences) ->
-                List.of(new UpdateSwarm(address, after, ClusterDocument.dropped(differences)));
-            case Change.Delete(Address address, Entries _, String _) -> List.of(new EndSwarm(address));
+                List.of(new UpdateSwarm(address, after, SwarmDocument.dropped(differences)));
+            case Change.Delete(Address address, Entries _, String _) -> List.of(new DissolveSwarm(address));
             // Refused by the rule SwarmStays: a swarm is not made anew under running services.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
     /** A swarm that a broken-off run began goes on; where its host is to be no node any more it ends, and another begins. */
-    private static List<Step> created(Address address, Entries after, Planned planned) {
+    private static List<Step> created(Address address, Entries after, PlanContext planned) {
         Optional<Address> begun = Cluster.begunOn(planned);
         Optional<Address> stays = begun.filter(host -> planned.wanted("node").contains(host.as("node")));
         Address first = stays.orElseGet(() -> firstManager(planned));
         List<Step> steps = new ArrayList<>();
         if (begun.isPresent() && stays.isEmpty()) {
-            steps.add(new EndSwarm(address));
+            steps.add(new DissolveSwarm(address));
         }
         steps.add(new InitSwarm(address, first, after, nodeSpec(planned, first)));
         if (stays.isPresent()) {
@@ -196,7 +201,7 @@ public final class SwarmType implements ResourceType {
     }
 
     /** The wanted manager with the smallest address; the swarm itself where none is wanted, which a rule refuses. */
-    private static Address firstManager(Planned planned) {
+    private static Address firstManager(PlanContext planned) {
         return planned.wanted("node").stream()
                 .filter(node -> planned.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))
@@ -207,7 +212,7 @@ public final class SwarmType implements ResourceType {
                 .orElse(Cluster.ADDRESS);
     }
 
-    private static Entries nodeSpec(Planned planned, Address first) {
+    private static Entries nodeSpec(PlanContext planned, Address first) {
         Entries spec = planned.spec(first.as("node")).orElse(Entries.NONE);
         return NodeAddresses.asked(spec);
     }
@@ -215,7 +220,7 @@ public final class SwarmType implements ResourceType {
     @Override
     public Map<String, Class<? extends Step>> acts() {
         Map<String, Class<? extends Step>> acts = new TreeMap<>(operations);
-        acts.putAll(Map.of("InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", EndSwarm.class));
+        acts.putAll(Map.of("InitSwarm", InitSwarm.class, "UpdateSwarm", UpdateSwarm.class, "EndSwarm", DissolveSwarm.class));
         return acts;
     }
 }

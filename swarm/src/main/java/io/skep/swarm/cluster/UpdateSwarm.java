@@ -1,11 +1,12 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.Managers;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -16,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record UpdateSwarm(Address address, Entries spec, Entries dropped) implements Step {
 
-    private static final Route SWARM = Route.to("/swarm");
+    private static final ApiPath SWARM = ApiPath.to("/swarm");
 
     @Override
     public Address target() {
@@ -29,15 +30,15 @@ public record UpdateSwarm(Address address, Entries spec, Entries dropped) implem
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         Entries wanted = world.resolve(spec);
         Managers.act(world, manager -> {
             JsonNode labels = manager.object(SWARM).path("Spec").path("Labels");
             return manager.revise(
                     SWARM,
                     Rotation.due(wanted, labels).route(),
-                    current -> ClusterDocument.patch(current, wanted, dropped, world.ownership()));
+                    current -> SwarmDocument.patch(current, wanted, dropped, world.ownership()));
         });
-        return Authority.settled(world);
+        return SwarmCa.settled(world);
     }
 }

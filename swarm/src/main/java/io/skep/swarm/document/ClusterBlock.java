@@ -1,12 +1,12 @@
 package io.skep.swarm.document;
 
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 public record ClusterBlock(
         ResourceType type,
         Function<Entries, Collection<Address>> references,
-        Consumer<Item> check,
+        Consumer<EvaluatedBlock> check,
         UnaryOperator<Entries> settle)
         implements BlockType {
 
@@ -56,7 +56,7 @@ public record ClusterBlock(
     }
 
     @Override
-    public List<Resource> resources(Item item) {
+    public List<Resource> resources(EvaluatedBlock item) {
         check.accept(item);
         SortedSet<Address> needs = new TreeSet<>(item.needs());
         needs.add(Address.of("swarm", "cluster"));

@@ -44,18 +44,18 @@ final class ChunkedInput extends InputStream {
     }
 
     private void next() throws IOException {
-        if (begun && !Head.line(in, LINE).isEmpty()) {
+        if (begun && !HttpHead.line(in, LINE).isEmpty()) {
             throw new ProtocolException("a chunk that does not end where it should");
         }
         begun = true;
-        String size = Head.line(in, LINE).split(";", 2)[0].strip();
+        String size = HttpHead.line(in, LINE).split(";", 2)[0].strip();
         if (!SIZE.matcher(size).matches()) {
             throw new ProtocolException("a chunk without a size");
         }
         left = Long.parseLong(size, 16);
         if (left == 0) {
             ended = true;
-            while (!Head.line(in, LINE).isEmpty()) {
+            while (!HttpHead.line(in, LINE).isEmpty()) {
                 // Trailers say nothing that the engine's documents do not.
             }
         }

@@ -1,6 +1,6 @@
 package io.skep.swarm.engineapi;
 
-import io.skep.plans.apply.Login;
+import io.skep.plans.apply.RegistryCredentials;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
@@ -22,13 +22,13 @@ public final class RegistryAuth {
     }
 
     /** A login at a server. */
-    public static RegistryAuth of(String server, Login login) {
-        ObjectNode document = Json.object().put("serveraddress", server);
+    public static RegistryAuth of(String server, RegistryCredentials login) {
+        ObjectNode document = EngineJson.object().put("serveraddress", server);
         login.revealToken()
                 .ifPresentOrElse(
                         token -> document.put("identitytoken", token),
                         () -> document.put("username", login.user()).put("password", login.revealPassword()));
-        byte[] text = Json.write(document).getBytes(StandardCharsets.UTF_8);
+        byte[] text = EngineJson.write(document).getBytes(StandardCharsets.UTF_8);
         return new RegistryAuth(Optional.of(Base64.getUrlEncoder().encodeToString(text)));
     }
 

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.Cluster;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,7 +28,7 @@ final class FakeCluster {
         this.begun = begun;
         this.keep = keep;
         if (!begun.has("Made")) {
-            ObjectNode spec = (ObjectNode) Json.parse(USUAL);
+            ObjectNode spec = (ObjectNode) EngineJson.parse(USUAL);
             merge(spec, begun.path("Spec"));
             begun.set("Spec", spec);
             begun.putObject("Made").put("Root", pem(id)).put("Version", 1);
@@ -68,26 +68,26 @@ final class FakeCluster {
     }
 
     ObjectNode description(boolean tokens) {
-        ObjectNode description = Json.object().put("ID", id);
+        ObjectNode description = EngineJson.object().put("ID", id);
         description.set(
-                "Version", Json.object().put("Index", made().path("Version").asInt(1)));
+                "Version", EngineJson.object().put("Index", made().path("Version").asInt(1)));
         description.set("Spec", begun.path("Spec").deepCopy());
         description.set(
-                "TLSInfo", Json.object().put("TrustRoot", made().path("Root").asString("")));
+                "TLSInfo", EngineJson.object().put("TrustRoot", made().path("Root").asString("")));
         description.put("RootRotationInProgress", rotating());
         description.set("DefaultAddrPool", begun.path("DefaultAddrPool"));
         description.put("SubnetSize", begun.path("SubnetSize").asInt(24));
         description.put("DataPathPort", begun.path("DataPathPort").asInt(4789));
         if (tokens) {
             description.set(
-                    "JoinTokens", Json.object().put("Manager", token("manager")).put("Worker", token("worker")));
+                    "JoinTokens", EngineJson.object().put("Manager", token("manager")).put("Worker", token("worker")));
         }
         return description;
     }
 
-    FakeAnswer update(Map<String, String> query, ObjectNode wanted) {
+    FakeResponse update(Map<String, String> query, ObjectNode wanted) {
         if (!query.getOrDefault("version", "").equals(made().path("Version").asString(""))) {
-            return FakeAnswer.refused(500, "rpc error: code = Unknown desc = update out of sequence");
+            return FakeResponse.refused(500, "rpc error: code = Unknown desc = update out of sequence");
         }
         JsonNode config = wanted.path("CAConfig");
         if (config.path("NodeCertExpiry").asLong(HOUR) < HOUR) {
@@ -108,7 +108,7 @@ final class FakeCluster {
         }
         count("Version");
         keep.run();
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
     boolean rotating() {
@@ -130,7 +130,7 @@ final class FakeCluster {
     /** No answer shows a certificate or key that was asked for, nor what the engine does not keep. */
     private void certificates(ObjectNode spec, long rotated) {
         // Engines take defaults of tasks and keep nothing of them.
-        spec.set("TaskDefaults", Json.object());
+        spec.set("TaskDefaults", EngineJson.object());
         if (!(spec.path("CAConfig") instanceof ObjectNode config)) {
             return;
         }
@@ -174,7 +174,7 @@ final class FakeCluster {
         return "-----BEGIN CERTIFICATE-----\n" + content + "\n-----END CERTIFICATE-----\n";
     }
 
-    private static FakeAnswer invalid(String why) {
-        return FakeAnswer.refused(400, "rpc error: code = InvalidArgument desc = " + why);
+    private static FakeResponse invalid(String why) {
+        return FakeResponse.refused(400, "rpc error: code = InvalidArgument desc = " + why);
     }
 }

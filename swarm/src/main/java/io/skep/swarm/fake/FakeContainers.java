@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,82 +67,82 @@ public final class FakeContainers {
     }
 
     /** A request that begins with {@code /containers} or {@code /images}. */
-    synchronized FakeAnswer answer(String method, String path, Map<String, String> query, JsonNode body) {
+    synchronized FakeResponse answer(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/", -1);
         if (parts[0].equals("images")) {
             return image(method, path, query);
         } else if (parts[1].equals("json")) {
-            ArrayNode list = Json.array();
+            ArrayNode list = EngineJson.array();
             containers.values().forEach(each -> list.add(listed(each)));
-            return FakeAnswer.ok(list);
+            return FakeResponse.ok(list);
         } else if (parts[1].equals("create")) {
             return created(query.getOrDefault("name", ""), (ObjectNode) body);
         }
         Optional<ObjectNode> found = find(parts[1]);
         if (found.isEmpty()) {
-            return FakeAnswer.notFound("No such container: " + parts[1]);
+            return FakeResponse.notFound("No such container: " + parts[1]);
         }
         return switch (method + " " + (parts.length > 2 ? parts[2] : "")) {
-            case "GET json" -> FakeAnswer.ok(found.get());
+            case "GET json" -> FakeResponse.ok(found.get());
             case "POST start" -> set(found.get(), !crashing);
             case "POST stop" -> set(found.get(), false);
             case "DELETE " -> removed(found.get(), query.containsKey("force"));
-            default -> FakeAnswer.notFound("page");
+            default -> FakeResponse.notFound("page");
         };
     }
 
-    private FakeAnswer image(String method, String path, Map<String, String> query) {
+    private FakeResponse image(String method, String path, Map<String, String> query) {
         String name = method.equals("POST")
                 ? query.getOrDefault("fromImage", "")
                 : path.substring("/images/".length(), path.length() - "/json".length());
         if (!lacking.contains(name)) {
-            return FakeAnswer.ok(Json.object().put("Id", "sha256:" + name));
+            return FakeResponse.ok(EngineJson.object().put("Id", "sha256:" + name));
         }
         return method.equals("POST")
-                ? FakeAnswer.ok(Json.object().put("error", "manifest for " + name + " not found"))
-                : FakeAnswer.notFound("No such image: " + name);
+                ? FakeResponse.ok(EngineJson.object().put("error", "manifest for " + name + " not found"))
+                : FakeResponse.notFound("No such image: " + name);
     }
 
-    private FakeAnswer created(String name, ObjectNode body) {
+    private FakeResponse created(String name, ObjectNode body) {
         if (find(name).isPresent()) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     409, "Conflict. The container name \"/" + name + "\" is already in use by container");
         } else if (lacking.contains(body.path("Image").asString(""))) {
-            return FakeAnswer.notFound("No such image: " + body.path("Image").asString(""));
+            return FakeResponse.notFound("No such image: " + body.path("Image").asString(""));
         }
-        return new FakeAnswer(201, Json.write(Json.object().put("Id", create(name, body))));
+        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", create(name, body))));
     }
 
     private String create(String name, ObjectNode body) {
         String id = "container" + String.format("%04d", ++count);
-        ObjectNode container = Json.object().put("Id", id).put("Name", "/" + name);
+        ObjectNode container = EngineJson.object().put("Id", id).put("Name", "/" + name);
         ObjectNode config = body.deepCopy();
         JsonNode host = config.remove("HostConfig");
         container.set("Config", config);
-        container.set("HostConfig", host == null ? Json.object() : host);
+        container.set("HostConfig", host == null ? EngineJson.object() : host);
         containers.put(id, container);
         set(container, false);
         return id;
     }
 
-    private FakeAnswer set(ObjectNode container, boolean running) {
+    private FakeResponse set(ObjectNode container, boolean running) {
         container.set(
                 "State",
-                Json.object()
+                EngineJson.object()
                         .put("Running", running)
                         .put("Restarting", crashing)
                         .put("ExitCode", crashing ? 1 : 0));
         changed.accept(this);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
-    private FakeAnswer removed(ObjectNode container, boolean force) {
+    private FakeResponse removed(ObjectNode container, boolean force) {
         if (container.path("State").path("Running").asBoolean(false) && !force) {
-            return FakeAnswer.refused(409, "cannot remove a running container");
+            return FakeResponse.refused(409, "cannot remove a running container");
         }
         containers.remove(id(container));
         changed.accept(this);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
     private Optional<ObjectNode> find(String text) {
@@ -157,7 +157,7 @@ public final class FakeContainers {
     }
 
     private static ObjectNode listed(ObjectNode container) {
-        ObjectNode listed = Json.object().put("Id", id(container));
+        ObjectNode listed = EngineJson.object().put("Id", id(container));
         listed.putArray("Names").add(container.path("Name"));
         listed.set("Image", container.path("Config").path("Image"));
         listed.set("Labels", container.path("Config").path("Labels"));
@@ -166,7 +166,7 @@ public final class FakeContainers {
 
     /** All of it in one line. */
     synchronized ArrayNode document() {
-        ArrayNode document = Json.array();
+        ArrayNode document = EngineJson.array();
         containers.values().forEach(document::add);
         return document;
     }

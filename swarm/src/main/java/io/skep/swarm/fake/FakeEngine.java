@@ -1,8 +1,8 @@
 package io.skep.swarm.fake;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
@@ -41,7 +41,7 @@ public final class FakeEngine implements Connection {
     private final FakeExecs execs = new FakeExecs();
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<String> commands = Collections.synchronizedList(new ArrayList<>());
-    private final Map<String, Output> answers = new ConcurrentHashMap<>();
+    private final Map<String, CommandResult> answers = new ConcurrentHashMap<>();
     private final Map<String, Runnable> happenings = new ConcurrentHashMap<>();
     private volatile boolean silent;
     private volatile Duration skew = Duration.ZERO;
@@ -156,34 +156,34 @@ public final class FakeEngine implements Connection {
     }
 
     /** A reading command ends with this output. */
-    public void answers(Command command, Output output) {
+    public void answers(Command command, CommandResult output) {
         answers.put(command.line(), output);
     }
 
     /** A command succeeds from now on, and has this happen the first time. */
     public void answers(Command command, Runnable happening) {
-        answers(command, new Output(0, "", ""));
+        answers(command, new CommandResult(0, "", ""));
         happenings.put(command.line(), happening);
     }
 
     /** Commands this room sends to a host beside requests; empty for any other. */
-    public Optional<Output> answer(Command command) {
+    public Optional<CommandResult> answer(Command command) {
         String line = command.line();
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
-            return Optional.of(new Output(0, ONE_ADDRESS, ""));
+            return Optional.of(new CommandResult(0, ONE_ADDRESS, ""));
         }
         if (line.contains("netns/ingress_sbox")) {
-            return Optional.of(new Output(1, "", "nsenter: No such file or directory\n"));
+            return Optional.of(new CommandResult(1, "", "nsenter: No such file or directory\n"));
         }
         if (line.equals("ip -o addr show")) {
-            return Optional.of(new Output(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));
+            return Optional.of(new CommandResult(0, "2: eth0    inet " + address + "/24 scope global eth0\n", ""));
         } else if (line.equals("ip -4 route show")) {
-            return Optional.of(new Output(0, "default via 192.0.2.1 dev eth0\n", ""));
+            return Optional.of(new CommandResult(0, "default via 192.0.2.1 dev eth0\n", ""));
         }
         if (line.startsWith("journalctl -u docker -n 20000 ")) {
-            return Optional.of(new Output(0, VOTE, ""));
+            return Optional.of(new CommandResult(0, VOTE, ""));
         } else if (line.startsWith("grep -q ENCRYPTED ")) {
-            return Optional.of(new Output(1, "", ""));
+            return Optional.of(new CommandResult(1, "", ""));
         }
         if (translates(line)) {
             return Optional.of(member().tables(line));
@@ -191,14 +191,14 @@ public final class FakeEngine implements Connection {
             return Optional.of(FakeLegacySwarm.info(containers().all(), line));
         }
         if (line.startsWith("find ") && line.contains("swarm-before-")) {
-            return Optional.of(new Output(0, keptCopy ? "/var/lib/docker/swarm-before-now\n" : "", ""));
+            return Optional.of(new CommandResult(0, keptCopy ? "/var/lib/docker/swarm-before-now\n" : "", ""));
         } else if (line.contains("/swarm-before-")) {
             keptCopy = true;
-            return Optional.of(new Output(0, "", ""));
+            return Optional.of(new CommandResult(0, "", ""));
         }
         boolean known = line.equals("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs")
                 || line.startsWith("timeout 3 bash -c 'exec 3<>/dev/tcp/");
-        return known ? Optional.of(new Output(0, "", "")) : Optional.empty();
+        return known ? Optional.of(new CommandResult(0, "", "")) : Optional.empty();
     }
 
     private static boolean translates(String line) {
@@ -239,7 +239,7 @@ public final class FakeEngine implements Connection {
     }
 
     @Override
-    public Output look(Command command) throws RemoteException {
+    public CommandResult look(Command command) throws RemoteException {
         if (command.changes()) {
             throw new IllegalArgumentException(command + " is not a reading command");
         }
@@ -247,7 +247,7 @@ public final class FakeEngine implements Connection {
     }
 
     @Override
-    public Output run(Command command) throws RemoteException {
+    public CommandResult run(Command command) throws RemoteException {
         if (silent) {
             throw new RemoteException(name + ": no route to host", true);
         }
@@ -255,7 +255,7 @@ public final class FakeEngine implements Connection {
         Optional.ofNullable(happenings.remove(command.line())).ifPresent(Runnable::run);
         return translates(command.line())
                 ? member().tables(command.line())
-                : answers.getOrDefault(command.line(), new Output(1, "", ""));
+                : answers.getOrDefault(command.line(), new CommandResult(1, "", ""));
     }
 
     @Override
@@ -264,7 +264,7 @@ public final class FakeEngine implements Connection {
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines) throws RemoteException {
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException {
         return run(command);
     }
 

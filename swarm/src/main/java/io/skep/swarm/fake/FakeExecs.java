@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,24 +22,24 @@ final class FakeExecs {
     }
 
     /** {@code parts} is the path in parts: {@code containers ID exec}, {@code exec ID start}, {@code exec ID json}. */
-    FakeAnswer answer(String[] parts, JsonNode body) {
+    FakeResponse answer(String[] parts, JsonNode body) {
         if (parts.length == 3 && parts[0].equals("containers") && parts[2].equals("exec")) {
             List<String> words = new ArrayList<>();
             body.path("Cmd").forEach(word -> words.add(word.asString("")));
             String id = "exec" + (begun.size() + 1) + parts[1];
             begun.put(id, words);
-            return new FakeAnswer(201, Json.write(Json.object().put("Id", id)));
+            return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", id)));
         }
         List<String> words = parts.length == 3 ? begun.get(parts[1]) : null;
         if (words == null) {
-            return FakeAnswer.notFound("exec instance");
+            return FakeResponse.notFound("exec instance");
         }
         Prepared ending = prepared.getOrDefault(
                 String.join(" ", words),
                 new Prepared(127, "", "exec: \"" + words.getFirst() + "\": executable file not found in $PATH\n"));
         return parts[2].equals("start")
-                ? new FakeAnswer(200, frames(ending), StandardCharsets.ISO_8859_1, false)
-                : FakeAnswer.ok(Json.object().put("Running", false).put("ExitCode", ending.exit()));
+                ? new FakeResponse(200, frames(ending), StandardCharsets.ISO_8859_1, false)
+                : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", ending.exit()));
     }
 
     /** Cut where no line ends, as real engines do. */

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.plans.remote.Output;
-import io.skep.swarm.engineapi.Json;
+import io.skep.plans.remote.CommandResult;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -14,14 +14,14 @@ final class FakeLegacySwarm {
     private FakeLegacySwarm() {}
 
     /** The answer to curl. */
-    static Output info(List<ObjectNode> containers, String line) {
+    static CommandResult info(List<ObjectNode> containers, String line) {
         Optional<ObjectNode> manager = containers.stream()
                 .filter(each -> each.path("State").path("Running").asBoolean(false))
                 .filter(each -> words(each).contains("manage"))
                 .findFirst();
-        return manager.map(each -> new Output(0, Json.write(info(words(each))), ""))
+        return manager.map(each -> new CommandResult(0, EngineJson.write(info(words(each))), ""))
                 .orElseGet(
-                        () -> new Output(7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
+                        () -> new CommandResult(7, "", "curl: (7) Failed to connect to " + line.replaceAll(".*//|/info", "")));
     }
 
     private static List<String> words(JsonNode container) {
@@ -38,7 +38,7 @@ final class FakeLegacySwarm {
         List<String> engines = discovery.startsWith("nodes://")
                 ? List.of(discovery.substring("nodes://".length()).split(",", -1))
                 : List.of();
-        ObjectNode info = Json.object();
+        ObjectNode info = EngineJson.object();
         ArrayNode status = info.putArray("SystemStatus");
         status.addArray().add("Role").add("primary");
         status.addArray().add("Strategy").add(words.get(words.indexOf("--strategy") + 1));

@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,7 +20,7 @@ final class FakeLocalNetworks {
     }
 
     /** What it answers to a request about networks; empty where that is the swarm's affair. */
-    synchronized Optional<FakeAnswer> answer(String method, String path, Map<String, String> query, JsonNode body) {
+    synchronized Optional<FakeResponse> answer(String method, String path, Map<String, String> query, JsonNode body) {
         if (method.equals("POST")) {
             return body.path("ConfigOnly").asBoolean(false) ? Optional.of(create(body)) : Optional.empty();
         }
@@ -34,32 +34,32 @@ final class FakeLocalNetworks {
                         || (local && each.path("Name").asString("").equals(asked)))
                 .findFirst();
         if (found.isEmpty()) {
-            return local ? Optional.of(FakeAnswer.notFound("network " + asked)) : Optional.empty();
+            return local ? Optional.of(FakeResponse.notFound("network " + asked)) : Optional.empty();
         }
         if (method.equals("DELETE")) {
             byName.remove(found.get().path("Name").asString(""));
             changed.run();
-            return Optional.of(FakeAnswer.done());
+            return Optional.of(FakeResponse.done());
         }
-        return Optional.of(FakeAnswer.ok(found.get()));
+        return Optional.of(FakeResponse.ok(found.get()));
     }
 
-    private FakeAnswer create(JsonNode body) {
+    private FakeResponse create(JsonNode body) {
         String name = body.path("Name").asString("");
         if (byName.containsKey(name)) {
-            return FakeAnswer.refused(409, "network with name " + name + " already exists");
+            return FakeResponse.refused(409, "network with name " + name + " already exists");
         }
         ObjectNode network = (ObjectNode) body.deepCopy();
         network.remove("CheckDuplicate");
         network.put("Id", "local-" + name).put("Scope", "local").put("Driver", "null");
         byName.put(name, network);
         changed.run();
-        return new FakeAnswer(201, Json.write(Json.object().put("Id", "local-" + name)));
+        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", "local-" + name)));
     }
 
     /** All of them, to be kept. */
     synchronized ObjectNode document() {
-        ObjectNode document = Json.object();
+        ObjectNode document = EngineJson.object();
         byName.forEach(document::set);
         return document;
     }

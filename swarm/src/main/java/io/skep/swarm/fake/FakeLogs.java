@@ -33,7 +33,7 @@ final class FakeLogs {
         cutAfter = messages;
     }
 
-    FakeAnswer answer(JsonNode service, Map<String, String> query) {
+    FakeResponse answer(JsonNode service, Map<String, String> query) {
         String id = FakeStore.idOf(service);
         boolean terminal = service.path("Spec")
                 .path("TaskTemplate")
@@ -49,12 +49,12 @@ final class FakeLogs {
             if (sent == cutAfter) {
                 cutAfter = -1;
                 body.append(frame, 0, frame.length() - 3);
-                return new FakeAnswer(200, body.toString(), StandardCharsets.ISO_8859_1, true);
+                return new FakeResponse(200, body.toString(), StandardCharsets.ISO_8859_1, true);
             }
             body.append(frame);
             sent++;
         }
-        return new FakeAnswer(200, body.toString(), StandardCharsets.ISO_8859_1, false);
+        return new FakeResponse(200, body.toString(), StandardCharsets.ISO_8859_1, false);
     }
 
     private List<Printed> wanted(String service, Map<String, String> query) {

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.plans.remote.Output;
-import io.skep.swarm.engineapi.Json;
+import io.skep.plans.remote.CommandResult;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -90,13 +90,13 @@ public final class FakeMember {
     }
 
     /** A command about its host's table of translated addresses: {@code iptables -w 10 -t nat -I OUTPUT ...}. */
-    Output tables(String line) {
+    CommandResult tables(String line) {
         String[] words = line.split(" ", 7);
         String rule = words.length > 6 ? words[6] : "";
         boolean there = rules.contains(rule);
         switch (words[5]) {
             case "-S" -> {
-                return new Output(
+                return new CommandResult(
                         0,
                         "-P OUTPUT ACCEPT\n"
                                 + rules.stream()
@@ -105,13 +105,13 @@ public final class FakeMember {
                         "");
             }
             case "-C" -> {
-                return new Output(there ? 0 : 1, "", "");
+                return new CommandResult(there ? 0 : 1, "", "");
             }
             case "-D" -> rules.remove(rule);
             default -> rules.add(rule);
         }
         changed.run();
-        return new Output(0, "", "");
+        return new CommandResult(0, "", "");
     }
 
     /** Where a call to an address arrives. */
@@ -162,7 +162,7 @@ public final class FakeMember {
 
     ObjectNode document() {
         FakeSwarm known = swarm;
-        ObjectNode document = Json.object()
+        ObjectNode document = EngineJson.object()
                 .put("state", state)
                 .put("nodeId", nodeId)
                 .put("trouble", trouble)

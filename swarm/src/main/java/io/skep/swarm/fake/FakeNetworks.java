@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +35,9 @@ final class FakeNetworks {
     }
 
     /** What a new network is, or why it is refused. */
-    FakeAnswer create(String prefix, ObjectNode body) {
+    FakeResponse create(String prefix, ObjectNode body) {
         if (body.path("Ingress").asBoolean(false) && ingress().isPresent()) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     409,
                     "rpc error: code = AlreadyExists desc = ingress network ("
                             + FakeStore.idOf(ingress().get()) + ") is already present");
@@ -46,7 +46,7 @@ final class FakeNetworks {
                 || !body.path("Options").isEmpty()
                 || !body.path("IPAM").path("Config").isEmpty();
         if (settled && !body.path("ConfigFrom").path("Network").asString("").isEmpty()) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     403,
                     "user specified configurations are not supported if the network depends on a configuration network");
         }
@@ -65,11 +65,11 @@ final class FakeNetworks {
             network.put("Driver", "");
         }
         String id = store.add(KIND, prefix, network);
-        return new FakeAnswer(201, Json.write(Json.object().put("ID", id).put("Id", id)));
+        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("ID", id).put("Id", id)));
     }
 
     private boolean allocate(ObjectNode network, ObjectNode ipam) {
-        ArrayNode pools = ipam.path("Config") instanceof ArrayNode given ? given : Json.array();
+        ArrayNode pools = ipam.path("Config") instanceof ArrayNode given ? given : EngineJson.array();
         if (pools.isEmpty()) {
             pools.addObject().put("Subnet", free());
         }
@@ -94,20 +94,20 @@ final class FakeNetworks {
     }
 
     /** Why a network cannot be removed; empty where it can. */
-    Optional<FakeAnswer> held(String id, JsonNode network) {
+    Optional<FakeResponse> held(String id, JsonNode network) {
         if (network.path("Ingress").asBoolean(false)) {
             return user(service -> publishes(service.path("Spec").path("EndpointSpec")))
-                    .map(name -> FakeAnswer.refused(
+                    .map(name -> FakeResponse.refused(
                             400,
                             "rpc error: code = FailedPrecondition desc = ingress network cannot be removed because service "
                                     + name + " depends on it"));
         }
-        return user(service -> Json.write(
+        return user(service -> EngineJson.write(
                                 service.path("Spec").path("TaskTemplate").path("Networks"))
                         .contains(id))
                 .map(name -> "service " + name)
                 .or(() -> tasks.using(id) ? Optional.of("task x") : Optional.empty())
-                .map(user -> FakeAnswer.refused(
+                .map(user -> FakeResponse.refused(
                         400, "rpc error: code = FailedPrecondition desc = network " + id + " is in use by " + user));
     }
 

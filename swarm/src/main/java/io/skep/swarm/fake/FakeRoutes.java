@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,8 +46,8 @@ final class FakeRoutes {
         return containers;
     }
 
-    FakeAnswer answer(String method, String target, JsonNode body, Optional<String> auth) {
-        engine.remember(method + " " + target + " " + (body.isMissingNode() ? "" : Json.write(body)));
+    FakeResponse answer(String method, String target, JsonNode body, Optional<String> auth) {
+        engine.remember(method + " " + target + " " + (body.isMissingNode() ? "" : EngineJson.write(body)));
         String[] parts = target.split("\\?", 2);
         String path = VERSION.matcher(parts[0]).replaceFirst("");
         Map<String, String> query = query(parts.length > 1 ? parts[1] : "");
@@ -63,8 +63,8 @@ final class FakeRoutes {
             return containers.answer(method, URLDecoder.decode(path, StandardCharsets.UTF_8), query, body);
         }
         return switch (method + " " + path) {
-            case "GET /_ping" -> FakeAnswer.done();
-            case "GET /info" -> FakeAnswer.ok(info());
+            case "GET /_ping" -> FakeResponse.done();
+            case "GET /info" -> FakeResponse.ok(info());
             case "POST /swarm/init" -> init(body);
             case "POST /swarm/join" -> join(body);
             case "POST /swarm/unlock" -> unlock(body);
@@ -75,7 +75,7 @@ final class FakeRoutes {
     }
 
     private ObjectNode info() {
-        ObjectNode swarm = Json.object()
+        ObjectNode swarm = EngineJson.object()
                 .put("LocalNodeState", member.state())
                 .put("NodeID", member.knowsItself() ? member.nodeId() : "")
                 .put("NodeAddr", member.advertised())
@@ -84,7 +84,7 @@ final class FakeRoutes {
         if (known != null && member.state().equals("active") && (known.manages(member.nodeId()) || member.unaware())) {
             swarm.put("ControlAvailable", true);
             boolean led = known.hasLeader();
-            swarm.set("Cluster", led ? known.description(false) : Json.object());
+            swarm.set("Cluster", led ? known.description(false) : EngineJson.object());
             if (!led) {
                 swarm.put("Error", "rpc error: code = Unknown desc = The swarm does not have a leader.");
             }
@@ -94,7 +94,7 @@ final class FakeRoutes {
         }
         ArrayNode managers = swarm.putArray("RemoteManagers");
         member.managers().forEach(address -> managers.addObject().put("Addr", address));
-        ObjectNode info = Json.object();
+        ObjectNode info = EngineJson.object();
         if (!engine.clusterStore().isEmpty()) {
             info.put("ClusterStore", engine.clusterStore());
         }
@@ -102,7 +102,7 @@ final class FakeRoutes {
         return info;
     }
 
-    private FakeAnswer init(JsonNode body) {
+    private FakeResponse init(JsonNode body) {
         FakeSwarm known = member.swarm();
         if (body.path("ForceNewCluster").asBoolean(false) && known != null) {
             if (!known.manages(member.nodeId()) || !member.state().equals("active")) {
@@ -110,33 +110,33 @@ final class FakeRoutes {
             }
             known.goOnWith(member.nodeId());
             member.advertises(body.path("AdvertiseAddr").asString(engine.address()));
-            return FakeAnswer.ok(Json.parse("\"" + member.nodeId() + "\""));
+            return FakeResponse.ok(EngineJson.parse("\"" + member.nodeId() + "\""));
         }
         if (!member.state().equals("inactive")) {
-            return FakeAnswer.refused(503, "This node is already part of a swarm.");
+            return FakeResponse.refused(503, "This node is already part of a swarm.");
         }
         FakeSwarm begun = swarms.begin((ObjectNode) body.deepCopy());
         member.advertises(body.path("AdvertiseAddr").asString(engine.address()));
         member.become("active", begun.admit(engine, "manager", "active"), begun);
-        return FakeAnswer.ok(Json.parse("\"" + member.nodeId() + "\""));
+        return FakeResponse.ok(EngineJson.parse("\"" + member.nodeId() + "\""));
     }
 
-    private FakeAnswer join(JsonNode body) {
+    private FakeResponse join(JsonNode body) {
         if (!member.state().equals("inactive")) {
-            return FakeAnswer.refused(503, "This node is already part of a swarm.");
+            return FakeResponse.refused(503, "This node is already part of a swarm.");
         }
         FakeSwarm found = swarms.byToken(body.path("JoinToken").asString(""));
         if (found == null) {
-            return FakeAnswer.refused(400, "invalid join token");
+            return FakeResponse.refused(400, "invalid join token");
         }
         if (!found.leadsTo(engine)) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     503,
                     "rpc error: code = Unavailable desc = connection error: desc = \"transport: Error while dialing: dial tcp "
                             + body.path("RemoteAddrs").path(0).asString("") + ": connect: no route to host\"");
         }
         if (found.leaderSkew().minus(engine.skew()).compareTo(BACKDATED) > 0) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     400,
                     "error while validating Root CA Certificate: x509: certificate has expired or is not yet valid");
         }
@@ -144,46 +144,46 @@ final class FakeRoutes {
         String role = found.roleOf(body.path("JoinToken").asString(""));
         member.become(
                 "active", found.admit(engine, role, body.path("Availability").asString("active")), found);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
-    private FakeAnswer unlock(JsonNode body) {
+    private FakeResponse unlock(JsonNode body) {
         if (!member.state().equals("locked")) {
-            return FakeAnswer.refused(409, "swarm is not locked");
+            return FakeResponse.refused(409, "swarm is not locked");
         }
         return member.unlock(body.path("UnlockKey").asString(""))
-                ? FakeAnswer.done()
-                : FakeAnswer.refused(400, "swarm could not be unlocked: invalid key provided");
+                ? FakeResponse.done()
+                : FakeResponse.refused(400, "swarm could not be unlocked: invalid key provided");
     }
 
-    private FakeAnswer leave(boolean force) {
+    private FakeResponse leave(boolean force) {
         FakeSwarm known = member.swarm();
         if (member.state().equals("locked") && !force) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     503,
                     "Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.");
         }
         if (known != null && known.manages(member.nodeId()) && !force) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     503, "You are attempting to leave the swarm on a node that is participating as a manager.");
         }
         member.leave();
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
-    private FakeAnswer swarm(String method, String path, Map<String, String> query, JsonNode body) {
+    private FakeResponse swarm(String method, String path, Map<String, String> query, JsonNode body) {
         FakeSwarm known = member.swarm();
-        Optional<FakeAnswer> local =
+        Optional<FakeResponse> local =
                 path.startsWith("/networks") ? member.networks().answer(method, path, query, body) : Optional.empty();
         if (local.isPresent()) {
             return local.get();
         }
         if (path.startsWith("/networks") && (known == null || !known.manages(member.nodeId()))) {
             // A worker keeps a network only while it has a task in it.
-            return FakeAnswer.notFound("network");
+            return FakeResponse.notFound("network");
         }
         if (known == null || !known.manages(member.nodeId()) || !member.knowsItself()) {
-            return FakeAnswer.refused(503, member.trouble().isEmpty() ? NO_MANAGER : member.trouble());
+            return FakeResponse.refused(503, member.trouble().isEmpty() ? NO_MANAGER : member.trouble());
         }
         return known.answer(method, path, query, body);
     }

@@ -20,18 +20,18 @@ final class FakeServices {
     private FakeServices() {}
 
     /** Why a spec is refused; empty where it is not, or there is none. */
-    static Optional<FakeAnswer> refused(JsonNode spec) {
+    static Optional<FakeResponse> refused(JsonNode spec) {
         JsonNode container = spec.at(CONTAINER);
         for (JsonNode mount : container.path("Mounts")) {
             String type = mount.path("Type").asString("");
             if (!type.isEmpty() && !TYPES.contains(type)) {
-                return Optional.of(FakeAnswer.refused(400, "invalid MountType: \"" + type + "\""));
+                return Optional.of(FakeResponse.refused(400, "invalid MountType: \"" + type + "\""));
             }
         }
         String config = container.at("/Privileges/CredentialSpec/Config").asString("");
         return config.isEmpty() || handedOver(container, config)
                 ? Optional.empty()
-                : Optional.of(FakeAnswer.refused(
+                : Optional.of(FakeResponse.refused(
                         400,
                         "rpc error: code = InvalidArgument desc = CredentialSpec references config '" + config
                                 + "', but that config isn't in config references with RuntimeTarget"));

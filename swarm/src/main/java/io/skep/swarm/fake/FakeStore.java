@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.plans.simulated.Keeper;
-import io.skep.swarm.engineapi.Json;
+import io.skep.plans.simulated.SimulationStore;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +19,18 @@ final class FakeStore {
     /** An index, as a real swarm's store has one by role: each of thousands of nodes that join asks for the managers. */
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
-    private final Keeper keeper;
+    private final SimulationStore keeper;
     private final String prefix;
     private int count;
 
     /** The objects that were kept under a prefix. */
-    FakeStore(SortedMap<String, String> kept, Keeper keeper, String prefix) {
+    FakeStore(SortedMap<String, String> kept, SimulationStore keeper, String prefix) {
         this.keeper = keeper;
         this.prefix = prefix + "/";
         kept.tailMap(this.prefix).forEach((key, text) -> {
             String[] words = key.split("/", -1);
             if (key.startsWith(this.prefix)) {
-                ObjectNode object = (ObjectNode) Json.parse(text);
+                ObjectNode object = (ObjectNode) EngineJson.parse(text);
                 of(words[2]).put(words[3], object);
                 index(words[2], object);
                 count = Math.max(count, object.path("Version").path("Index").asInt(0));
@@ -62,7 +62,7 @@ final class FakeStore {
     /** The objects of a kind among which are all that fit the filters of a request, in the order of {@link #list}. */
     List<ObjectNode> candidates(String kind, JsonNode filters) {
         boolean forManagers =
-                kind.equals("nodes") && filters.path("role").equals(Json.array().add("manager"));
+                kind.equals("nodes") && filters.path("role").equals(EngineJson.array().add("manager"));
         return forManagers ? new ArrayList<>(managers.values()) : list(kind);
     }
 
@@ -84,15 +84,15 @@ final class FakeStore {
         touch(kind, object);
     }
 
-    FakeAnswer revise(String kind, String id, String version, JsonNode spec) {
+    FakeResponse revise(String kind, String id, String version, JsonNode spec) {
         ObjectNode object = find(kind, id).orElseThrow();
         if (!object.path("Version").path("Index").asString("").equals(version)) {
-            return FakeAnswer.refused(500, "rpc error: code = Unknown desc = update out of sequence");
+            return FakeResponse.refused(500, "rpc error: code = Unknown desc = update out of sequence");
         }
         object.remove("UpdateStatus");
         object.set("Spec", spec);
         touch(kind, object);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
     void remove(String kind, String id) {
@@ -117,10 +117,10 @@ final class FakeStore {
 
     private void touch(String kind, ObjectNode object) {
         index(kind, object);
-        object.set("Version", Json.object().put("Index", ++count));
+        object.set("Version", EngineJson.object().put("Index", ++count));
         // Tasks are made again from their services.
         if (!kind.equals("tasks")) {
-            keeper.keep(prefix + kind + "/" + idOf(object), () -> Json.write(object));
+            keeper.keep(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
         }
     }
 }

@@ -2,8 +2,8 @@ package io.skep.swarm.fake;
 
 import io.skep.plans.remote.RemoteStream;
 import io.skep.swarm.engineapi.ApiVersion;
-import io.skep.swarm.engineapi.Head;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.HttpHead;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -62,18 +62,18 @@ final class FakeStream implements RemoteStream {
         InputStream ready = answer;
         if (ready == null) {
             InputStream request = new ByteArrayInputStream(written.toByteArray());
-            Head head = Head.read(request);
+            HttpHead head = HttpHead.read(request);
             String[] words = head.start().split(" ", 3);
             byte[] body = head.body(request, true).readAllBytes();
             ready = new ByteArrayInputStream(
-                    text(routes.answer(words[0], words[1], Json.parse(body), head.header("x-registry-auth"))));
+                    text(routes.answer(words[0], words[1], EngineJson.parse(body), head.header("x-registry-auth"))));
             answer = ready;
         }
         return ready;
     }
 
     // In chunks, as engines answer what is longer than a few lines.
-    private byte[] text(FakeAnswer answer) {
+    private byte[] text(FakeResponse answer) {
         byte[] body = answer.body().getBytes(answer.charset());
         ByteArrayOutputStream text = new ByteArrayOutputStream(body.length + 128);
         text.writeBytes(("HTTP/1.1 " + answer.status() + head).getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class FakeSwarm {
     private final FakeNetworks networks;
     private final FakeVolumes volumes;
     private final FakeLogs logs;
-    private final Raft raft;
+    private final FakeRaft raft;
     private int unknownReadings;
     private int reconciled = -1;
 
@@ -39,7 +39,7 @@ public final class FakeSwarm {
         this.logs = new FakeLogs(store);
         this.tasks = new FakeTasks(store, logs);
         this.networks = new FakeNetworks(store, tasks, init);
-        this.raft = new Raft(store, engines);
+        this.raft = new FakeRaft(store, engines);
     }
 
     /** Its name among the swarms of its world. */
@@ -89,7 +89,7 @@ public final class FakeSwarm {
 
     /** Somebody makes an object by hand; its identifier. */
     public synchronized String makeByHand(String kind, ObjectNode body) {
-        return Json.parse(created(kind, body).body()).path("ID").asString("");
+        return EngineJson.parse(created(kind, body).body()).path("ID").asString("");
     }
 
     /** One of its managers goes on alone, as after a request to init that forces a new cluster. */
@@ -184,7 +184,7 @@ public final class FakeSwarm {
     synchronized FakeSwarm withIngress() {
         networks.create(
                 "networks" + id,
-                Json.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true));
+                EngineJson.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true));
         return this;
     }
 
@@ -196,7 +196,7 @@ public final class FakeSwarm {
     }
 
     synchronized boolean manages(String nodeId) {
-        return store.find("nodes", nodeId).filter(Raft::manager).isPresent();
+        return store.find("nodes", nodeId).filter(FakeRaft::manager).isPresent();
     }
 
     /** Where the managers are that a member hears of. */
@@ -218,12 +218,12 @@ public final class FakeSwarm {
     }
 
     synchronized String admit(FakeEngine engine, String role, String availability) {
-        ObjectNode node = Json.object();
-        ObjectNode nodeSpec = Json.object().put("Role", role).put("Availability", availability);
-        nodeSpec.set("Labels", Json.object());
+        ObjectNode node = EngineJson.object();
+        ObjectNode nodeSpec = EngineJson.object().put("Role", role).put("Availability", availability);
+        nodeSpec.set("Labels", EngineJson.object());
         node.set("Spec", nodeSpec);
-        node.set("Description", Json.object().put("Hostname", engine.name()));
-        node.set("Status", Json.object().put("State", "ready").put("Addr", engine.address()));
+        node.set("Description", EngineJson.object().put("Hostname", engine.name()));
+        node.set("Status", EngineJson.object().put("State", "ready").put("Addr", engine.address()));
         String nodeId = store.add("nodes", "node" + id, node);
         returns(engine, nodeId);
         return nodeId;
@@ -240,10 +240,10 @@ public final class FakeSwarm {
         return cluster.description(tokens);
     }
 
-    synchronized FakeAnswer answer(String method, String path, Map<String, String> query, JsonNode body) {
+    synchronized FakeResponse answer(String method, String path, Map<String, String> query, JsonNode body) {
         raft.observe();
         if (!raft.hasLeader()) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     500,
                     "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online.");
         }
@@ -258,42 +258,42 @@ public final class FakeSwarm {
                 FakeServices.refused(body).orElseGet(() -> objects(method, parts, query, FakeServices.kept(body)));
             case "nodes", "networks", "tasks", "secrets", "configs" -> objects(method, parts, query, body);
             case "volumes" -> volumes.answer(method, parts, query, body, "volumes" + id);
-            default -> FakeAnswer.notFound("page");
+            default -> FakeResponse.notFound("page");
         };
     }
 
-    private FakeAnswer cluster(String request, Map<String, String> query, JsonNode body) {
+    private FakeResponse cluster(String request, Map<String, String> query, JsonNode body) {
         return switch (request) {
-            case "GET swarm" -> FakeAnswer.ok(description(true));
-            case "GET swarm/unlockkey" -> FakeAnswer.ok(Json.object().put("UnlockKey", cluster.unlockKey()));
+            case "GET swarm" -> FakeResponse.ok(description(true));
+            case "GET swarm/unlockkey" -> FakeResponse.ok(EngineJson.object().put("UnlockKey", cluster.unlockKey()));
             case "POST swarm/update" -> cluster.update(query, (ObjectNode) body);
-            default -> FakeAnswer.notFound("page");
+            default -> FakeResponse.notFound("page");
         };
     }
 
-    private FakeAnswer objects(String method, String[] parts, Map<String, String> query, JsonNode body) {
+    private FakeResponse objects(String method, String[] parts, Map<String, String> query, JsonNode body) {
         String kind = parts[0];
-        JsonNode filters = Json.parse(query.getOrDefault("filters", "{}"));
+        JsonNode filters = EngineJson.parse(query.getOrDefault("filters", "{}"));
         if (parts.length == 1) {
-            ArrayNode list = Json.array();
+            ArrayNode list = EngineJson.array();
             store.candidates(kind, filters).stream()
                     .filter(each -> tasks.fits(each, filters))
                     .forEach(list::add);
-            return FakeAnswer.ok(kind.equals("nodes") ? hazy(list) : list);
+            return FakeResponse.ok(kind.equals("nodes") ? hazy(list) : list);
         }
         if (parts[1].equals("create")) {
             return created(kind, (ObjectNode) body);
         }
         ObjectNode found = store.find(kind, parts[1]).orElse(null);
         if (found == null) {
-            return FakeAnswer.notFound(kind + " " + parts[1]);
+            return FakeResponse.notFound(kind + " " + parts[1]);
         }
         if (parts.length == 3 && parts[2].equals("logs")) {
             return logs.answer(found, query);
         }
         String objectId = FakeStore.idOf(found);
         return switch (method) {
-            case "GET" -> FakeAnswer.ok(found);
+            case "GET" -> FakeResponse.ok(found);
             case "DELETE" -> removed(kind, objectId, found, query.containsKey("force"));
             default -> {
                 raft.stir(objectId);
@@ -302,10 +302,10 @@ public final class FakeSwarm {
         };
     }
 
-    private FakeAnswer created(String kind, ObjectNode body) {
+    private FakeResponse created(String kind, ObjectNode body) {
         String name = body.path("Name").asString("");
         if (store.find(kind, name).isPresent()) {
-            return FakeAnswer.refused(409, "name conflicts with an existing object: " + name + " already in use");
+            return FakeResponse.refused(409, "name conflicts with an existing object: " + name + " already in use");
         }
         if (kind.equals("networks")) {
             return networks.create(kind + id, body);
@@ -314,27 +314,27 @@ public final class FakeSwarm {
         if (kind.equals("secrets")) {
             said.remove("Data");
         }
-        ObjectNode object = Json.object();
+        ObjectNode object = EngineJson.object();
         object.set("Spec", said);
         String objectId = store.add(kind, kind + id, object);
-        return new FakeAnswer(201, Json.write(Json.object().put("ID", objectId).put("Id", objectId)));
+        return new FakeResponse(201, EngineJson.write(EngineJson.object().put("ID", objectId).put("Id", objectId)));
     }
 
-    private FakeAnswer removed(String kind, String objectId, ObjectNode found, boolean force) {
+    private FakeResponse removed(String kind, String objectId, ObjectNode found, boolean force) {
         boolean up = found.path("Status").path("State").asString("").equals("ready");
         if (kind.equals("nodes") && up && !force) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     400,
                     "rpc error: code = FailedPrecondition desc = node " + objectId
                             + " is not down and can't be removed");
         }
-        Optional<FakeAnswer> held = kind.equals("networks") ? networks.held(objectId, found) : Optional.empty();
+        Optional<FakeResponse> held = kind.equals("networks") ? networks.held(objectId, found) : Optional.empty();
         if (held.isPresent()) {
             return held.get();
         }
         Optional<String> user = FakeFiles.user(store.list("services"), kind, objectId);
         if (user.isPresent()) {
-            return FakeAnswer.refused(
+            return FakeResponse.refused(
                     400,
                     "rpc error: code = InvalidArgument desc = " + kind.replaceFirst("s$", "") + " '"
                             + found.path("Spec").path("Name").asString("")
@@ -343,7 +343,7 @@ public final class FakeSwarm {
         store.remove(kind, objectId);
         engines.remove(objectId);
         raft.stir(objectId);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
     private ArrayNode hazy(ArrayNode nodes) {

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.plans.simulated.Keeper;
-import io.skep.swarm.engineapi.Json;
+import io.skep.plans.simulated.SimulationStore;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -21,18 +21,18 @@ public final class FakeSwarms {
     private static final String MEMBER = "member/";
     private static final String CONTAINERS = "containers/";
 
-    private final Keeper keeper;
+    private final SimulationStore keeper;
     private final SortedMap<String, String> kept;
     private final Map<String, FakeSwarm> byId = new ConcurrentHashMap<>();
     private int count;
 
     /** A world without swarms, which nobody keeps. */
     public FakeSwarms() {
-        this(new TreeMap<>(), Keeper.NONE);
+        this(new TreeMap<>(), SimulationStore.NONE);
     }
 
     /** The swarms that were kept; their engines are to be made again, each under the name it had. */
-    public FakeSwarms(SortedMap<String, String> kept, Keeper keeper) {
+    public FakeSwarms(SortedMap<String, String> kept, SimulationStore keeper) {
         this.keeper = keeper;
         this.kept = kept;
         kept.tailMap(PREFIX).forEach((key, text) -> {
@@ -40,7 +40,7 @@ public final class FakeSwarms {
             if (key.startsWith(PREFIX) && words.length == 2) {
                 String id = words[1];
                 count = Math.max(count, Integer.parseInt(id.replaceAll("\\D", "")));
-                byId.put(id, swarm(id, (ObjectNode) Json.parse(text), new FakeStore(kept, keeper, PREFIX + id)));
+                byId.put(id, swarm(id, (ObjectNode) EngineJson.parse(text), new FakeStore(kept, keeper, PREFIX + id)));
             }
         });
     }
@@ -49,13 +49,13 @@ public final class FakeSwarms {
         String id = "cluster" + ++count;
         FakeSwarm swarm = swarm(id, init, new FakeStore(new TreeMap<>(), keeper, PREFIX + id))
                 .withIngress();
-        keeper.keep(PREFIX + id, () -> Json.write(init));
+        keeper.keep(PREFIX + id, () -> EngineJson.write(init));
         byId.put(id, swarm);
         return swarm;
     }
 
     private FakeSwarm swarm(String id, ObjectNode init, FakeStore store) {
-        return new FakeSwarm(id, init, store, () -> keeper.keep(PREFIX + id, () -> Json.write(init)));
+        return new FakeSwarm(id, init, store, () -> keeper.keep(PREFIX + id, () -> EngineJson.write(init)));
     }
 
     @Nullable
@@ -73,12 +73,12 @@ public final class FakeSwarms {
 
     /** An engine's place in a swarm changed. */
     void keep(FakeEngine engine, FakeMember member) {
-        keeper.keep(MEMBER + engine.address(), () -> Json.write(member.document()));
+        keeper.keep(MEMBER + engine.address(), () -> EngineJson.write(member.document()));
     }
 
     /** An engine's containers changed. */
     void keep(FakeEngine engine, FakeContainers containers) {
-        keeper.keep(CONTAINERS + engine.address(), () -> Json.write(containers.document()));
+        keeper.keep(CONTAINERS + engine.address(), () -> EngineJson.write(containers.document()));
     }
 
     /** The host of an engine is gone for good. */
@@ -90,10 +90,10 @@ public final class FakeSwarms {
     /** The place an engine had when the world was kept, and its containers. */
     void restore(FakeEngine engine, FakeMember member) {
         Optional.ofNullable(kept.get(CONTAINERS + engine.address()))
-                .map(Json::parse)
+                .map(EngineJson::parse)
                 .ifPresent(engine.containers()::restore);
         Optional.ofNullable(kept.get(MEMBER + engine.address()))
-                .map(Json::parse)
+                .map(EngineJson::parse)
                 .ifPresent(document -> {
                     FakeSwarm swarm = byId.get(document.path("swarm").asString(""));
                     member.restore(document, swarm);

@@ -1,7 +1,7 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.service.Placing;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ final class FakeTasks {
     boolean using(String networkId) {
         return store.list("tasks").stream()
                 .filter(task -> state(task).equals("running"))
-                .anyMatch(task -> Json.write(task.path("Spec")).contains(networkId));
+                .anyMatch(task -> EngineJson.write(task.path("Spec")).contains(networkId));
     }
 
     boolean fits(JsonNode object, JsonNode filters) {
@@ -105,7 +105,7 @@ final class FakeTasks {
 
     private void fill(ObjectNode service) {
         JsonNode spec = service.path("Spec");
-        List<ObjectNode> nodes = Placing.of(spec).eligible(store.list("nodes"));
+        List<ObjectNode> nodes = Placement.of(spec).eligible(store.list("nodes"));
         List<ObjectNode> favoured = nodes.stream()
                 .filter(node -> FakeStore.idOf(node).equals(favourite))
                 .toList();
@@ -167,7 +167,7 @@ final class FakeTasks {
     private void start(ObjectNode service, int slot, String node, boolean job) {
         JsonNode template = service.path("Spec").path("TaskTemplate");
         String image = template.path("ContainerSpec").path("Image").asString("");
-        ObjectNode task = Json.object()
+        ObjectNode task = EngineJson.object()
                 .put("ServiceID", FakeStore.idOf(service))
                 .put("Slot", slot)
                 .put("NodeID", node);
@@ -229,14 +229,14 @@ final class FakeTasks {
     }
 
     private static void set(ObjectNode task, String state, String desired, String error) {
-        ObjectNode status = Json.object().put("State", state);
+        ObjectNode status = EngineJson.object().put("State", state);
         if (!error.isEmpty()) {
             status.put("Err", error);
         }
         if (state.equals("running")) {
             status.set(
                     "ContainerStatus",
-                    Json.object().put("PID", PROCESS).put("ContainerID", "c" + FakeStore.idOf(task)));
+                    EngineJson.object().put("PID", PROCESS).put("ContainerID", "c" + FakeStore.idOf(task)));
         }
         task.set("Status", status);
         task.put("DesiredState", desired);

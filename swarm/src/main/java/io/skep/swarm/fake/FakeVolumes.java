@@ -1,6 +1,6 @@
 package io.skep.swarm.fake;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,51 +20,51 @@ final class FakeVolumes {
         this.store = store;
     }
 
-    FakeAnswer answer(String method, String[] parts, Map<String, String> query, JsonNode body, String prefix) {
+    FakeResponse answer(String method, String[] parts, Map<String, String> query, JsonNode body, String prefix) {
         if (parts.length == 1) {
-            ObjectNode answer = Json.object();
+            ObjectNode answer = EngineJson.object();
             ArrayNode list = answer.putArray("Volumes");
             store.list(KIND).forEach(each -> list.add(shown(each)));
-            return FakeAnswer.ok(answer);
+            return FakeResponse.ok(answer);
         } else if (parts[1].equals("create")) {
             return create(prefix, body);
         }
         Optional<ObjectNode> found = store.find(KIND, parts[1]);
         if (found.isEmpty()) {
-            return FakeAnswer.notFound("volume " + parts[1]);
+            return FakeResponse.notFound("volume " + parts[1]);
         }
         String id = FakeStore.idOf(found.get());
         return switch (method) {
-            case "GET" -> FakeAnswer.ok(shown(found.get()));
+            case "GET" -> FakeResponse.ok(shown(found.get()));
             case "DELETE" -> remove(id, found.get());
             default -> store.revise(KIND, id, query.getOrDefault("version", ""), body.path("Spec"));
         };
     }
 
-    private FakeAnswer create(String prefix, JsonNode body) {
+    private FakeResponse create(String prefix, JsonNode body) {
         if (store.find(KIND, body.path("Name").asString("")).isPresent()) {
-            return FakeAnswer.refused(409, "rpc error: code = AlreadyExists desc = volume already exists");
+            return FakeResponse.refused(409, "rpc error: code = AlreadyExists desc = volume already exists");
         }
-        ObjectNode volume = Json.object().put("Name", body.path("Name").asString(""));
+        ObjectNode volume = EngineJson.object().put("Name", body.path("Name").asString(""));
         volume.set("Driver", body.path("Driver"));
         volume.set("Options", body.path("DriverOpts"));
         volume.set("Labels", body.path("Labels"));
         volume.set("Spec", body.path("ClusterVolumeSpec"));
         store.add(KIND, prefix, volume);
-        return new FakeAnswer(201, Json.write(shown(volume)));
+        return new FakeResponse(201, EngineJson.write(shown(volume)));
     }
 
-    private FakeAnswer remove(String id, ObjectNode volume) {
+    private FakeResponse remove(String id, ObjectNode volume) {
         if (!nodes(volume).isEmpty()) {
-            return FakeAnswer.refused(409, "rpc error: code = FailedPrecondition desc = volume is still in use");
+            return FakeResponse.refused(409, "rpc error: code = FailedPrecondition desc = volume is still in use");
         }
         store.remove(KIND, id);
-        return FakeAnswer.done();
+        return FakeResponse.done();
     }
 
     /** As the Engine API shows it. */
     private ObjectNode shown(ObjectNode volume) {
-        ObjectNode shown = Json.object().put("Name", volume.path("Name").asString(""));
+        ObjectNode shown = EngineJson.object().put("Name", volume.path("Name").asString(""));
         shown.set("Driver", volume.path("Driver"));
         shown.set("Options", volume.path("Options"));
         shown.set("Labels", volume.path("Labels"));

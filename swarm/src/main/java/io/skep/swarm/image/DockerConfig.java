@@ -1,9 +1,9 @@
 package io.skep.swarm.image;
 
-import io.skep.plans.apply.Login;
-import io.skep.plans.apply.Logins;
+import io.skep.plans.apply.RegistryCredentials;
+import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ import tools.jackson.databind.node.MissingNode;
  * @param folder of {@code config.json}; empty where there is none
  * @param programs the folders helper programs are looked for in
  */
-public record DockerConfig(Optional<Path> folder, List<Path> programs) implements Logins {
+public record DockerConfig(Optional<Path> folder, List<Path> programs) implements CredentialStore {
     public DockerConfig {
         programs = List.copyOf(programs);
     }
@@ -47,12 +47,12 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
     }
 
     @Override
-    public Optional<Login> login(String server) throws RemoteException, InterruptedException {
+    public Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
         JsonNode config = read();
         String helper = config.path("credHelpers")
                 .path(server)
                 .asString(config.path("credsStore").asString(""));
-        return helper.isEmpty() ? written(config, server) : new LoginProgram(helper, programs).login(server);
+        return helper.isEmpty() ? written(config, server) : new CredentialHelper(helper, programs).login(server);
     }
 
     private JsonNode read() throws RemoteException {
@@ -61,7 +61,7 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
         }
         Path file = folder.get().resolve("config.json");
         try {
-            return Json.parse(Files.readAllBytes(file));
+            return EngineJson.parse(Files.readAllBytes(file));
         } catch (NoSuchFileException none) {
             return MissingNode.getInstance();
         } catch (IOException unreadable) {
@@ -72,9 +72,9 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
     }
 
     /** That of the very server, else the first of its host; entries may be empty. */
-    private Optional<Login> written(JsonNode config, String server) throws RemoteException {
+    private Optional<RegistryCredentials> written(JsonNode config, String server) throws RemoteException {
         JsonNode entries = config.path("auths");
-        Optional<Login> found = login(server, entries.path(server));
+        Optional<RegistryCredentials> found = login(server, entries.path(server));
         for (Map.Entry<String, JsonNode> each : entries.properties()) {
             if (found.isEmpty() && host(each.getKey()).equals(host(server))) {
                 found = login(each.getKey(), each.getValue());
@@ -83,24 +83,24 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
         return found;
     }
 
-    private Optional<Login> login(String server, JsonNode entry) throws RemoteException {
+    private Optional<RegistryCredentials> login(String server, JsonNode entry) throws RemoteException {
         String token = entry.path("identitytoken").asString("");
         if (!token.isEmpty()) {
-            return Optional.of(Login.byToken(token));
+            return Optional.of(RegistryCredentials.byToken(token));
         }
         String auth = entry.path("auth").asString("");
         if (auth.isEmpty()) {
             String user = entry.path("username").asString("");
             return user.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Login.of(user, entry.path("password").asString("")));
+                    : Optional.of(RegistryCredentials.of(user, entry.path("password").asString("")));
         }
         String both = decoded(server, auth);
         int colon = both.indexOf(':');
         if (colon < 0) {
             throw unlike(server);
         }
-        return Optional.of(Login.of(both.substring(0, colon), both.substring(colon + 1)));
+        return Optional.of(RegistryCredentials.of(both.substring(0, colon), both.substring(colon + 1)));
     }
 
     private static String decoded(String server, String auth) throws RemoteException {

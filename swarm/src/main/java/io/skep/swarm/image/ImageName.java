@@ -1,6 +1,6 @@
 package io.skep.swarm.image;
 
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.ApiPath;
 import java.util.regex.Pattern;
 
 /**
@@ -48,7 +48,7 @@ public record ImageName(String text) {
     }
 
     /** Where an engine tells what the registry says of it. */
-    Route distribution() {
-        return Route.to("/distribution", (text + "/json").split("/", -1));
+    ApiPath distribution() {
+        return ApiPath.to("/distribution", (text + "/json").split("/", -1));
     }
 }

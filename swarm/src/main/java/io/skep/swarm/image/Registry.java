@@ -1,10 +1,10 @@
 package io.skep.swarm.image;
 
-import io.skep.plans.apply.Login;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.Words;
-import io.skep.swarm.engineapi.EngineLook;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.EngineReader;
 import io.skep.swarm.engineapi.RegistryAuth;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class Registry {
     }
 
     /** Asks the registry of an image through an engine, with what this machine knows of a login there. */
-    public static Answer ask(EngineLook engine, ImageName image, RegistryAuth auth) throws InterruptedException {
+    public static Answer ask(EngineReader engine, ImageName image, RegistryAuth auth) throws InterruptedException {
         try {
             JsonNode told = engine.get(image.distribution(), auth);
             List<Platform> platforms = new ArrayList<>();
@@ -41,14 +41,14 @@ public final class Registry {
                     told.path("Descriptor").path("digest").asString(""),
                     platforms.stream().filter(Platform::known).distinct().toList());
         } catch (RemoteException refused) {
-            return new Answer.Unknown(Words.of(refused));
+            return new Answer.Unknown(ErrorText.of(refused));
         }
     }
 
     /** What the registry of an image is to be told; nothing where this machine keeps no login for it. */
-    public static RegistryAuth auth(Window window, ImageName image) throws RemoteException, InterruptedException {
+    public static RegistryAuth auth(ReadContext window, ImageName image) throws RemoteException, InterruptedException {
         String server = image.server();
-        Optional<Login> login = window.login(server);
+        Optional<RegistryCredentials> login = window.login(server);
         return login.map(known -> RegistryAuth.of(server, known)).orElse(RegistryAuth.NONE);
     }
 }

@@ -4,8 +4,8 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param image its image
  * @param told what it is to do
  */
-record ContainerDocument(String image, Invocation told) {
+record ContainerDocument(String image, LegacyArguments told) {
 
     static final String ALWAYS = "always";
 
@@ -29,16 +29,16 @@ record ContainerDocument(String image, Invocation told) {
      * @param spec without later values
      * @param address where others reach the host
      */
-    static ContainerDocument of(Part part, Entries spec, String address) {
+    static ContainerDocument of(LegacyRole part, Entries spec, String address) {
         String host = address.contains(":") ? "[" + address + "]" : address;
-        boolean manager = part == Part.MANAGER;
+        boolean manager = part == LegacyRole.MANAGER;
         String listen = manager ? text(spec, LegacySchema.LISTEN) : "";
         String port = manager
                 ? listen.substring(listen.lastIndexOf(':') + 1)
                 : Long.toString(Values.longOf(spec, LegacySchema.ENGINE_PORT).orElse(2376L));
         return new ContainerDocument(
                 text(spec, LegacySchema.IMAGE),
-                new Invocation(
+                new LegacyArguments(
                         part,
                         Values.boolOf(spec, LegacySchema.EXPERIMENTAL).orElse(false),
                         manager && Values.boolOf(spec, LegacySchema.TLS).orElse(true),
@@ -56,12 +56,12 @@ record ContainerDocument(String image, Invocation told) {
 
     /** The body of the request that makes it. */
     ObjectNode create(Ownership ownership, Address address) {
-        ObjectNode document = Json.object().put("Image", image);
+        ObjectNode document = EngineJson.object().put("Image", image);
         told.words().forEach(document.putArray("Cmd")::add);
-        OwnLabels.write(document.putObject("Labels"), ownership, address, Entries.NONE);
-        ObjectNode host = Json.object();
+        OwnerLabels.write(document.putObject("Labels"), ownership, address, Entries.NONE);
+        ObjectNode host = EngineJson.object();
         host.putObject("RestartPolicy").put("Name", ALWAYS).put("MaximumRetryCount", 0);
-        if (told.part() == Part.MANAGER) {
+        if (told.part() == LegacyRole.MANAGER) {
             String port = told.listenPort() + "/tcp";
             ObjectNode exposed = document.putObject("ExposedPorts");
             exposed.putObject("2375/tcp");
@@ -98,7 +98,7 @@ record ContainerDocument(String image, Invocation told) {
             strange.add(there.name() + " does not always start again");
         }
         there.told().unsaid().forEach(flag -> strange.add(there.name() + " is told " + flag));
-        if (there.part() == Part.MANAGER) {
+        if (there.part() == LegacyRole.MANAGER) {
             if (there.told().tls() && !there.certificates()) {
                 strange.add(there.name() + " has no certificates mounted");
             }

@@ -1,6 +1,6 @@
 package io.skep.swarm.legacy;
 
-import io.skep.swarm.document.Seeing;
+import io.skep.swarm.document.ObservedValues;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -19,7 +19,7 @@ record LegacyContainer(
         String name,
         String image,
         JsonNode labels,
-        Invocation told,
+        LegacyArguments told,
         boolean running,
         String restart,
         boolean certificates,
@@ -37,7 +37,7 @@ record LegacyContainer(
         JsonNode state = container.path("State");
         boolean runs = state.path("Running").asBoolean(false)
                 && !state.path("Restarting").asBoolean(false);
-        return Invocation.read(Seeing.texts(config.path("Cmd")))
+        return LegacyArguments.read(ObservedValues.texts(config.path("Cmd")))
                 .map(told -> new LegacyContainer(
                         container.path("Id").asString(""),
                         container.path("Name").asString("").replaceFirst("^/", ""),
@@ -46,7 +46,7 @@ record LegacyContainer(
                         told,
                         runs,
                         host.path("RestartPolicy").path("Name").asString(""),
-                        Seeing.texts(host.path("Binds")).stream()
+                        ObservedValues.texts(host.path("Binds")).stream()
                                 .anyMatch(bind -> bind.startsWith(ContainerDocument.BIND)),
                         host.path("PortBindings").properties().stream()
                                 .flatMap(port -> port.getValue()
@@ -58,7 +58,7 @@ record LegacyContainer(
                         runs ? 0 : state.path("ExitCode").asInt(0)));
     }
 
-    Part part() {
+    LegacyRole part() {
         return told.part();
     }
 }

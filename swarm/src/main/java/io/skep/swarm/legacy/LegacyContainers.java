@@ -4,9 +4,9 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The containers of legacy swarms on one host: docker-machine's, skep's and those that somebody started by hand. */
 final class LegacyContainers {
 
-    private static final Route ALL = Route.to("/containers/json").with("all", "true");
+    private static final ApiPath ALL = ApiPath.to("/containers/json").with("all", "true");
 
     /** {@code swarm}, {@code swarm:1.2.9}, {@code registry.shop:5000/docker/swarm@sha256:...}. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?swarm(?::[^/:@]+)?(?:@.*)?");
@@ -26,7 +26,7 @@ final class LegacyContainers {
     private LegacyContainers() {}
 
     /** All of them, managers first, then by name. */
-    static List<LegacyContainer> on(EngineLook engine) throws RemoteException, InterruptedException {
+    static List<LegacyContainer> on(EngineReader engine) throws RemoteException, InterruptedException {
         List<LegacyContainer> found = new ArrayList<>();
         for (ObjectNode container : engine.list(ALL)) {
             if (likely(container)) {
@@ -42,15 +42,15 @@ final class LegacyContainers {
                 .path("Names")
                 .valueStream()
                 .map(name -> name.asString("").replaceFirst("^/", ""))
-                .anyMatch(name -> name.equals(Part.MANAGER.container()) || name.equals(Part.AGENT.container()));
+                .anyMatch(name -> name.equals(LegacyRole.MANAGER.container()) || name.equals(LegacyRole.AGENT.container()));
         return named
                 || IMAGE.matcher(container.path("Image").asString("")).matches()
-                || !OwnLabels.unmarked(container.path("Labels"));
+                || !OwnerLabels.unmarked(container.path("Labels"));
     }
 
-    private static Optional<LegacyContainer> one(EngineLook engine, String id)
+    private static Optional<LegacyContainer> one(EngineReader engine, String id)
             throws RemoteException, InterruptedException {
-        return engine.find(Route.to("/containers", id, "json")).flatMap(LegacyContainer::of);
+        return engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
     }
 
     /**
@@ -58,7 +58,7 @@ final class LegacyContainers {
      *
      * @param recorded outputs
      */
-    static Optional<LegacyContainer> of(EngineLook engine, Part part, Entries recorded)
+    static Optional<LegacyContainer> of(EngineReader engine, LegacyRole part, Entries recorded)
             throws RemoteException, InterruptedException {
         Optional<String> id = Values.textOf(recorded, part.output());
         if (id.isPresent()) {
@@ -71,11 +71,11 @@ final class LegacyContainers {
     }
 
     /** Why a container is not ours; empty where it is. */
-    static Optional<String> foreign(LegacyContainer container, Part part, Ownership ownership, Entries recorded) {
-        return OwnLabels.foreign(container.labels(), ownership, recorded, part.output(), container.id());
+    static Optional<String> foreign(LegacyContainer container, LegacyRole part, Ownership ownership, Entries recorded) {
+        return OwnerLabels.foreign(container.labels(), ownership, recorded, part.output(), container.id());
     }
 
-    static Route route(LegacyContainer container) {
-        return Route.to("/containers", container.id());
+    static ApiPath route(LegacyContainer container) {
+        return ApiPath.to("/containers", container.id());
     }
 }

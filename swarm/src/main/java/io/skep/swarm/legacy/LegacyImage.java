@@ -1,10 +1,10 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.Words;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 
@@ -14,8 +14,8 @@ final class LegacyImage {
     private LegacyImage() {}
 
     /** Sees to it that an engine has an image; fails where it has none and no registry gives it one. */
-    static void provide(World world, EngineApi engine, String image) throws RemoteException, InterruptedException {
-        if (engine.find(Route.to("/images", (image + "/json").split("/", -1))).isPresent()) {
+    static void provide(ApplyContext world, EngineApi engine, String image) throws RemoteException, InterruptedException {
+        if (engine.find(ApiPath.to("/images", (image + "/json").split("/", -1))).isPresent()) {
             return;
         }
         world.say("Pulling " + image);
@@ -24,7 +24,7 @@ final class LegacyImage {
         } catch (RemoteException refused) {
             throw new RemoteException(
                     engine.host() + ": it has no image " + image + ", and no registry gives it one: "
-                            + Words.of(refused)
+                            + ErrorText.of(refused)
                             + ". Put it into an archive (docker save) and have the engine load that: engine { preload = [\"swarm.tar\"] }",
                     refused.retryable(),
                     refused);

@@ -1,10 +1,10 @@
 package io.skep.swarm.legacy;
 
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Looking;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -37,8 +37,8 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
     }
 
     /** Asks; the certificate of a manager's engine is also one of a client. */
-    static LegacyInfo of(Looking host, Invocation manager) throws RemoteException, InterruptedException {
-        Output output = host.look(command(manager));
+    static LegacyInfo of(ReadOnlyConnection host, LegacyArguments manager) throws RemoteException, InterruptedException {
+        CommandResult output = host.look(command(manager));
         if (output.exit() == NO_SUCH_PROGRAM) {
             return silent("its host has no curl to ask it with");
         } else if (!output.ok()) {
@@ -47,7 +47,7 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
         return parse(output.out());
     }
 
-    static Command command(Invocation manager) {
+    static Command command(LegacyArguments manager) {
         List<String> words = new ArrayList<>(List.of("curl", "-4", "-sS", "--max-time", "5"));
         if (manager.tls()) {
             words.addAll(List.of("--cacert", "/etc/docker/ca.pem", "--cert", "/etc/docker/server.pem"));
@@ -82,7 +82,7 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
 
     private static JsonNode told(String text) {
         try {
-            JsonNode info = Json.parse(text);
+            JsonNode info = EngineJson.parse(text);
             // Before 1.1 it stood where engines tell of their storage.
             return info.path("SystemStatus").isArray() ? info.path("SystemStatus") : info.path("DriverStatus");
         } catch (IllegalArgumentException notJson) {

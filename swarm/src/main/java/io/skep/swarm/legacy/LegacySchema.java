@@ -34,7 +34,7 @@ public final class LegacySchema {
     public static final Schema BLOCK = Schema.of(
             required(
                     ROLE,
-                    new Type.OneOf(List.of(Part.MANAGER.word(), Part.AGENT.word())),
+                    new Type.OneOf(List.of(LegacyRole.MANAGER.word(), LegacyRole.AGENT.word())),
                     "Manager or agent, as docker-machine's --swarm-master and --swarm."),
             defaulted(
                     AGENT,

@@ -1,22 +1,22 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Owned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Engines;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class LegacyType implements ResourceType {
     /** Whether a host's block makes it a manager that asks other engines with its own engine's certificate. */
     public static boolean asksEngines(Entries host) {
         return host.get(KIND) instanceof Entries block
-                && Part.of(block).contains(Part.MANAGER)
+                && LegacyRole.of(block).contains(LegacyRole.MANAGER)
                 && Values.boolOf(block, LegacySchema.TLS).orElse(true);
     }
 
@@ -74,31 +74,31 @@ public final class LegacyType implements ResourceType {
 
     @Override
     public List<String> outputs() {
-        return List.of(Part.MANAGER.output(), Part.AGENT.output(), "endpoint", LegacyLook.CLUSTER_STORE);
+        return List.of(LegacyRole.MANAGER.output(), LegacyRole.AGENT.output(), "endpoint", LegacyRefresher.CLUSTER_STORE);
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
-        return LegacyLook.look(window, target);
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+        return LegacyRefresher.look(window, target);
     }
 
     /** What docker-machine or somebody else started on the host, where one of the containers is called what was typed. */
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
-        return Optional.of(AdoptLegacy.seen(this, window, target, id));
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(LegacyImporter.seen(this, window, target, id));
     }
 
     @Override
-    public List<Owned> ours(Window window) throws RemoteException, InterruptedException {
-        List<Owned> ours = new ArrayList<>();
+    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
+        List<OwnedResource> ours = new ArrayList<>();
         Set<Address> told = new TreeSet<>();
         for (Address host : window.outputs("host").keySet()) {
-            if (window.seen(host) instanceof Seen.Absent || window.seen(host.as("engine")) instanceof Seen.Absent) {
+            if (window.seen(host) instanceof Observed.Absent || window.seen(host.as("engine")) instanceof Observed.Absent) {
                 continue;
             }
-            for (LegacyContainer container : LegacyContainers.on(Engines.look(window, host))) {
+            for (LegacyContainer container : LegacyContainers.on(HostEngines.look(window, host))) {
                 Entries outputs = Entries.NONE.with(container.part().output(), Values.text(container.id()));
-                OwnLabels.owned(container.labels(), window.ownership(), KIND, outputs)
+                OwnerLabels.owned(container.labels(), window.ownership(), KIND, outputs)
                         .filter(owned -> told.add(owned.address()))
                         .ifPresent(ours::add);
             }
@@ -107,20 +107,20 @@ public final class LegacyType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
-            case Change.Create(Address address, Entries after, boolean _) -> running(address, after, Part.of(after));
+            case Change.Create(Address address, Entries after, boolean _) -> running(address, after, LegacyRole.of(after));
             case Change.Update(Address address, Entries before, Entries after, List<Difference> differences) -> {
-                List<Part> wanted = Part.of(after);
+                List<LegacyRole> wanted = LegacyRole.of(after);
                 List<Step> steps = new ArrayList<>();
-                Part.of(before).stream()
+                LegacyRole.of(before).stream()
                         .filter(part -> !wanted.contains(part))
                         .forEach(part -> steps.add(new RemoveLegacyContainer(address, part.word())));
                 steps.addAll(running(address, after, touched(wanted, differences)));
                 yield steps;
             }
             case Change.Delete(Address address, Entries before, String _) ->
-                Part.of(before).stream()
+                LegacyRole.of(before).stream()
                         .<Step>map(part -> new RemoveLegacyContainer(address, part.word()))
                         .toList();
             // The engine gives its delete and its create one by one.
@@ -128,19 +128,19 @@ public final class LegacyType implements ResourceType {
         };
     }
 
-    private static List<Step> running(Address address, Entries spec, List<Part> parts) {
+    private static List<Step> running(Address address, Entries spec, List<LegacyRole> parts) {
         return parts.stream()
                 .<Step>map(part -> new RunLegacyContainer(address, spec, part.word()))
                 .toList();
     }
 
     /** The parts that differences are about; all of them where none is seen, for then a change was broken off. */
-    private static List<Part> touched(List<Part> wanted, List<Difference> differences) {
+    private static List<LegacyRole> touched(List<LegacyRole> wanted, List<Difference> differences) {
         Set<String> names = differences.stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])
                 .collect(Collectors.toSet());
         return wanted.stream()
-                .filter(part -> names.isEmpty() || !(part == Part.MANAGER ? OF_AGENTS : OF_MANAGERS).containsAll(names))
+                .filter(part -> names.isEmpty() || !(part == LegacyRole.MANAGER ? OF_AGENTS : OF_MANAGERS).containsAll(names))
                 .toList();
     }
 

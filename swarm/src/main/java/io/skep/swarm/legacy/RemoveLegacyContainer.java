@@ -1,12 +1,12 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.HostEngines;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -28,13 +28,13 @@ public record RemoveLegacyContainer(Address address, String part) implements Ste
     }
 
     /** Which of the two. */
-    public Part kind() {
-        return Part.valueOf(part.toUpperCase(Locale.ROOT));
+    public LegacyRole kind() {
+        return LegacyRole.valueOf(part.toUpperCase(Locale.ROOT));
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
-        EngineApi engine = Engines.act(world, address);
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.act(world, address);
         Optional<LegacyContainer> there = LegacyContainers.of(engine, kind(), world.outputs(address));
         if (there.isEmpty()) {
             return Entries.NONE;

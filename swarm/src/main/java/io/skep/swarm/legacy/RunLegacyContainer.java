@@ -1,15 +1,15 @@
 package io.skep.swarm.legacy;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.AdvertiseAddress;
-import io.skep.swarm.cluster.Engines;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.manager.AdvertiseAddress;
+import io.skep.swarm.manager.HostEngines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -36,13 +36,13 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
         return "Run " + kind().container() + " on " + address.label();
     }
 
-    private Part kind() {
-        return Part.valueOf(part.toUpperCase(Locale.ROOT));
+    private LegacyRole kind() {
+        return LegacyRole.valueOf(part.toUpperCase(Locale.ROOT));
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
-        EngineApi engine = Engines.act(world, address);
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        EngineApi engine = HostEngines.act(world, address);
         Entries wanted = world.resolve(spec);
         ContainerDocument document =
                 ContainerDocument.of(kind(), wanted, AdvertiseAddress.of(world, address.as("host"), wanted));
@@ -59,16 +59,16 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
         }
         String id = stays ? there.get().id() : create(world, engine, document);
         if (!stays || !there.get().running()) {
-            engine.post(Route.to("/containers", id, "start"));
+            engine.post(ApiPath.to("/containers", id, "start"));
             goesOn(world, engine, id);
         }
         Entries outputs = Entries.NONE.with(kind().output(), Values.text(id));
-        return kind() == Part.MANAGER
-                ? outputs.with("endpoint", Values.text(LegacyLook.endpoint(document.told())))
+        return kind() == LegacyRole.MANAGER
+                ? outputs.with("endpoint", Values.text(LegacyRefresher.endpoint(document.told())))
                 : outputs;
     }
 
-    private List<String> unlike(World world, EngineApi engine, ContainerDocument document, LegacyContainer there)
+    private List<String> unlike(ApplyContext world, EngineApi engine, ContainerDocument document, LegacyContainer there)
             throws RemoteException {
         Optional<String> foreign = LegacyContainers.foreign(there, kind(), world.ownership(), world.outputs(address));
         if (foreign.isPresent()) {
@@ -82,21 +82,21 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
         return document.unlike(there);
     }
 
-    private String create(World world, EngineApi engine, ContainerDocument document)
+    private String create(ApplyContext world, EngineApi engine, ContainerDocument document)
             throws RemoteException, InterruptedException {
         return engine.post(
-                        Route.to("/containers/create").with("name", kind().container()),
+                        ApiPath.to("/containers/create").with("name", kind().container()),
                         document.create(world.ownership(), address))
                 .path("Id")
                 .asString("");
     }
 
     /** A program that does not like what it is told ends at once, and is started again for ever. */
-    private void goesOn(World world, EngineApi engine, String id) throws RemoteException, InterruptedException {
+    private void goesOn(ApplyContext world, EngineApi engine, String id) throws RemoteException, InterruptedException {
         for (int look = 0; look < LOOKS; look++) {
             world.pause(PAUSE);
             Optional<LegacyContainer> now =
-                    engine.find(Route.to("/containers", id, "json")).flatMap(LegacyContainer::of);
+                    engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
             if (now.filter(LegacyContainer::running).isEmpty()) {
                 throw new RemoteException(
                         engine.host() + ": " + kind().container() + " does not go on running (exit code "

@@ -1,6 +1,6 @@
 package io.skep.swarm.logs;
 
-import io.skep.swarm.engineapi.Frames.Channel;
+import io.skep.swarm.engineapi.MultiplexedStream.Channel;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.skep.swarm.logs;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,7 +13,7 @@ final class MissingLines {
     private MissingLines() {}
 
     /** Any other remark stays as it is. */
-    static String explained(String remark, Window window) {
+    static String explained(String remark, ReadContext window) {
         Matcher incomplete = INCOMPLETE.matcher(remark);
         if (!incomplete.find()) {
             return remark;
@@ -23,7 +23,7 @@ final class MissingLines {
         return "lines are missing: " + why + ". To see more, type: skep status";
     }
 
-    private static String name(String id, Window window) {
+    private static String name(String id, ReadContext window) {
         return window.having("node", "node_id", id).stream()
                 .findFirst()
                 .map(node -> "host " + node.label())

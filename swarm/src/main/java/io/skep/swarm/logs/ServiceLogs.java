@@ -1,14 +1,14 @@
 package io.skep.swarm.logs;
 
 import io.skep.plans.apply.Pace;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.document.Words;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Frames.Channel;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.engineapi.MultiplexedStream.Channel;
+import io.skep.swarm.manager.Managers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ public final class ServiceLogs {
     private static final Duration OVERLAP = Duration.ofSeconds(10);
     private static final int TRIES = 20;
 
-    private final Window window;
+    private final ReadContext window;
     private final Pace pace;
     private final Asked asked;
     private final Listener listener;
@@ -53,7 +53,7 @@ public final class ServiceLogs {
         void remark(String text);
     }
 
-    public ServiceLogs(Window window, Pace pace, Asked asked, Listener listener) {
+    public ServiceLogs(ReadContext window, Pace pace, Asked asked, Listener listener) {
         this.window = window;
         this.pace = pace;
         this.asked = asked;
@@ -66,8 +66,8 @@ public final class ServiceLogs {
         while (true) {
             Map<String, Instant> before = Map.copyOf(told);
             try {
-                EngineLook manager = manager();
-                Optional<ObjectNode> service = manager.find(Route.to("/services", asked.service()));
+                EngineReader manager = manager();
+                Optional<ObjectNode> service = manager.find(ApiPath.to("/services", asked.service()));
                 if (service.isEmpty()) {
                     ended(first);
                     return;
@@ -82,19 +82,19 @@ public final class ServiceLogs {
                     throw told.isEmpty()
                             ? lost
                             : new RemoteException(
-                                    "The connection was lost in the middle of the logs: " + Words.of(lost)
+                                    "The connection was lost in the middle of the logs: " + ErrorText.of(lost)
                                             + ". What is above is not all",
                                     true,
                                     lost);
                 }
-                again(Words.of(lost));
+                again(ErrorText.of(lost));
             }
             first = false;
             pace.pause(BETWEEN);
         }
     }
 
-    private EngineLook manager() throws RemoteException, InterruptedException {
+    private EngineReader manager() throws RemoteException, InterruptedException {
         return switch (Managers.find(window)) {
             case Managers.Found.Gone() -> throw new UserError("There is no swarm, and so no logs of services.");
             case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
@@ -118,7 +118,7 @@ public final class ServiceLogs {
         listener.remark("the logs broke off: " + why + ". Going on through whichever manager answers");
     }
 
-    private void hear(EngineLook manager, ObjectNode service, Map<String, Instant> before)
+    private void hear(EngineReader manager, ObjectNode service, Map<String, Instant> before)
             throws RemoteException, InterruptedException {
         boolean terminal = service.path("Spec")
                 .path("TaskTemplate")
@@ -126,8 +126,8 @@ public final class ServiceLogs {
                 .path("TTY")
                 .asBoolean(false);
         TaskNames names = new TaskNames(window, manager);
-        LogReading reading = new LogReading(terminal, line -> tell(line, names, before));
-        Route route = Route.to("/services", service.path("ID").asString(""), "logs")
+        LogParser reading = new LogParser(terminal, line -> tell(line, names, before));
+        ApiPath route = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
                 .with("details", "1")

@@ -1,21 +1,21 @@
 package io.skep.swarm.logs;
 
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.task.TaskSight;
-import io.skep.swarm.task.TaskSurvey;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.task.TaskInfo;
+import io.skep.swarm.task.TaskListing;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What tasks are called: {@code web.2@delta}. One that is not known yet is asked for, once. */
 final class TaskNames {
 
-    private final Window window;
-    private final EngineLook manager;
+    private final ReadContext window;
+    private final EngineReader manager;
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
-    TaskNames(Window window, EngineLook manager) {
+    TaskNames(ReadContext window, EngineReader manager) {
         this.window = window;
         this.manager = manager;
     }
@@ -30,7 +30,7 @@ final class TaskNames {
 
     private void learn() {
         try {
-            for (TaskSight task : TaskSurvey.of(window, manager).tasks()) {
+            for (TaskInfo task : TaskListing.of(window, manager).tasks()) {
                 names.put(task.id(), task.name() + "@" + task.where());
             }
         } catch (RemoteException silent) {

@@ -1,9 +1,9 @@
 package io.skep.swarm.logs;
 
 import io.skep.plans.remote.RemoteException;
-import io.skep.swarm.document.Words;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class TaskOutput {
     private TaskOutput() {}
 
     /** Fails only where not even one line could be read. */
-    public static List<String> tail(EngineLook manager, ObjectNode service, String taskId)
+    public static List<String> tail(EngineReader manager, ObjectNode service, String taskId)
             throws RemoteException, InterruptedException {
         boolean terminal = service.path("Spec")
                 .path("TaskTemplate")
@@ -28,7 +28,7 @@ public final class TaskOutput {
                 .path("TTY")
                 .asBoolean(false);
         List<String> lines = new ArrayList<>();
-        LogReading reading = new LogReading(terminal, line -> {
+        LogParser reading = new LogParser(terminal, line -> {
             if (line.task().equals(taskId)) {
                 // Cutting a long line could leave the start of a secret that redaction no longer recognizes.
                 lines.add(
@@ -37,7 +37,7 @@ public final class TaskOutput {
                                 : "(a line of " + line.text().length() + " characters)");
             }
         });
-        Route route = Route.to("/services", service.path("ID").asString(""), "logs")
+        ApiPath route = ApiPath.to("/services", service.path("ID").asString(""), "logs")
                 .with("stdout", "1")
                 .with("stderr", "1")
                 .with("details", "1")
@@ -49,7 +49,7 @@ public final class TaskOutput {
             if (lines.isEmpty()) {
                 throw failure;
             }
-            lines.add("(the log broke off: " + Words.of(failure) + ")");
+            lines.add("(the log broke off: " + ErrorText.of(failure) + ")");
         }
         reading.end();
         return List.copyOf(lines);

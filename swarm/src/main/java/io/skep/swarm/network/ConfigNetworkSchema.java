@@ -18,7 +18,7 @@ final class ConfigNetworkSchema {
     private static final Type TEXT = new Type.Text();
     private static final Type OPTIONS = new Type.MapOf(TEXT, true);
     private static final Attribute AUXILIARY = optional(
-                    Pools.AUXILIARY,
+                    AddressPools.AUXILIARY,
                     new Type.MapOf(TEXT, false),
                     "Reserved addresses by name, such as { router = \"10.7.0.2\" }.")
             .replacing();
@@ -51,7 +51,7 @@ final class ConfigNetworkSchema {
                     optional("ipv6", new Type.Bool(), "Whether to enable IPv6.").replacing(),
                     defaulted("labels", OPTIONS, Entries.NONE, "Labels of the network.")
                             .replacing())
-            .withBlock(Pools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUXILIARY)));
+            .withBlock(AddressPools.BLOCK, false, true, NetworkSchema.POOL.withAttributes(List.of(AUXILIARY)));
 
     private ConfigNetworkSchema() {}
 }

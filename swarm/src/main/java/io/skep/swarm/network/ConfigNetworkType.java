@@ -1,23 +1,23 @@
 package io.skep.swarm.network;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Words;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.HostEngines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class ConfigNetworkType implements ResourceType {
 
     /** The block {@code config_network "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkCheck(), Pools::settled);
+        return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::settled);
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class ConfigNetworkType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         TreeSet<Address> hosts = new TreeSet<>();
         target.wanted().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
         target.recorded().ifPresent(spec -> hosts.addAll(ConfigNetworks.hosts(spec)));
@@ -61,15 +61,15 @@ public final class ConfigNetworkType implements ResourceType {
         List<Address> having = new ArrayList<>();
         Optional<Entries> settings = Optional.empty();
         for (Address host : hosts) {
-            if (!(window.seen(host.as("engine")) instanceof Seen.Present)) {
+            if (!(window.seen(host.as("engine")) instanceof Observed.Present)) {
                 continue;
             }
             try {
-                Optional<ObjectNode> network = ConfigNetworks.find(Engines.look(window, host), name);
+                Optional<ObjectNode> network = ConfigNetworks.find(HostEngines.look(window, host), name);
                 Optional<String> foreign =
-                        network.flatMap(each -> OwnLabels.foreign(each.path("Labels"), window.ownership()));
+                        network.flatMap(each -> OwnerLabels.foreign(each.path("Labels"), window.ownership()));
                 if (foreign.isPresent()) {
-                    return new Seen.Foreign("a network " + name + " is on " + Names.shown(host) + ": " + foreign.get());
+                    return new Observed.Foreign("a network " + name + " is on " + ObjectNames.shown(host) + ": " + foreign.get());
                 }
                 Optional<Entries> there = network.map(ConfigNetworks::seen);
                 settings = settings.or(() -> there);
@@ -77,18 +77,18 @@ public final class ConfigNetworkType implements ResourceType {
                     having.add(host);
                 }
             } catch (RemoteException error) {
-                return new Seen.Unreachable(Words.of(error));
+                return new Observed.Unreachable(ErrorText.of(error));
             }
         }
         return settings.isEmpty()
-                ? new Seen.Absent()
-                : new Seen.Present(
+                ? new Observed.Absent()
+                : new Observed.Present(
                         settings.get().with(ConfigNetworkSchema.HOSTS, ConfigNetworks.texts(having)),
                         Entries.NONE.with("name", Values.text(name)));
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> created(address, after);
             case Change.Update(Address address, Entries before, Entries after, var _) -> {
@@ -109,7 +109,7 @@ public final class ConfigNetworkType implements ResourceType {
     }
 
     /** What goes with its host is not removed before. */
-    private static List<Step> removed(Address address, Entries spec, Planned planned) {
+    private static List<Step> removed(Address address, Entries spec, PlanContext planned) {
         List<Step> steps = new ArrayList<>();
         for (Address host : ConfigNetworks.hosts(spec)) {
             if (!(planned.change(host) instanceof Change.Delete)) {

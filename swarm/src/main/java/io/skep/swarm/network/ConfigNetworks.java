@@ -1,19 +1,19 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Seeing;
-import io.skep.swarm.document.Writing;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,58 +33,58 @@ public final class ConfigNetworks {
 
     /** What its engines call one. */
     static String name(Address address, Entries spec) {
-        return Values.textOf(spec, ConfigNetworkSchema.NAME).orElseGet(() -> Names.docker(address));
+        return Values.textOf(spec, ConfigNetworkSchema.NAME).orElseGet(() -> ObjectNames.docker(address));
     }
 
     /** The hosts that a spec names. */
     static List<Address> hosts(Entries spec) {
         return Values.textsOf(spec, ConfigNetworkSchema.HOSTS).stream()
-                .map(text -> Names.referred("host", text))
+                .map(text -> ObjectNames.referred("host", text))
                 .toList();
     }
 
     /** An engine's own network of a name. */
-    static Optional<ObjectNode> find(EngineLook engine, String name) throws RemoteException, InterruptedException {
-        return engine.find(Route.to("/networks", name).with("scope", "local"))
+    static Optional<ObjectNode> find(EngineReader engine, String name) throws RemoteException, InterruptedException {
+        return engine.find(ApiPath.to("/networks", name).with("scope", "local"))
                 .filter(network -> Networks.name(network).equals(name));
     }
 
     /** The body of {@code POST /networks/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
-        ObjectNode document = Json.object();
+        ObjectNode document = EngineJson.object();
         document.put("Name", name(address, spec));
         document.put("CheckDuplicate", true);
         document.put("ConfigOnly", true);
-        new Writing(spec, document).bool("ipv6", "EnableIPv6");
-        ObjectNode ipam = Writing.inner(document, "IPAM");
+        new DocumentWriter(spec, document).bool("ipv6", "EnableIPv6");
+        ObjectNode ipam = DocumentWriter.inner(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
-        Writing.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
-        ArrayNode pools = Pools.written(spec);
+        DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
+        ArrayNode pools = AddressPools.written(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
         }
-        Writing.map(document, "Options", Values.textMapOf(spec, "options"));
-        OwnLabels.write(Writing.inner(document, "Labels"), ownership, address, spec);
+        DocumentWriter.map(document, "Options", Values.textMapOf(spec, "options"));
+        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
         return document;
     }
 
     /** What an engine tells of one, named as in the spec; without the hosts. */
     static Entries seen(JsonNode network) {
         JsonNode ipam = network.path("IPAM");
-        Seeing seeing = new Seeing()
+        ObservedValues seeing = new ObservedValues()
                 .text("name", network.path("Name"))
                 .text("ipam_driver", ipam.path("Driver"))
                 .map("ipam_options", ipam.path("Options"))
                 .map("options", network.path("Options"))
                 .bool("ipv6", network.path("EnableIPv6"))
-                .put("labels", OwnLabels.seen(network.path("Labels")));
-        Pools.read(ipam.path("Config"), seeing);
+                .put("labels", OwnerLabels.seen(network.path("Labels")));
+        AddressPools.read(ipam.path("Config"), seeing);
         return seeing.entries();
     }
 
     /** What is recorded of one. */
     static Entries outputs(JsonNode network) {
-        return new Seeing().text("name", network.path("Name")).entries();
+        return new ObservedValues().text("name", network.path("Name")).entries();
     }
 
     /**

@@ -1,16 +1,16 @@
 package io.skep.swarm.network;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Engines;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.manager.HostEngines;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -28,21 +28,21 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
 
     @Override
     public String title() {
-        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + Names.shown(target());
+        return "Create config network " + ConfigNetworks.name(address, spec) + " on " + ObjectNames.shown(target());
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         Entries wanted = world.resolve(spec);
         String name = ConfigNetworks.name(address, wanted);
-        EngineApi engine = Engines.act(world, target());
+        EngineApi engine = HostEngines.act(world, target());
         ObjectNode document = ConfigNetworks.create(address, wanted, world.ownership());
         Optional<ObjectNode> there = ConfigNetworks.find(engine, name);
         Optional<String> foreign =
-                there.flatMap(network -> OwnLabels.foreign(network.path("Labels"), world.ownership()));
+                there.flatMap(network -> OwnerLabels.foreign(network.path("Labels"), world.ownership()));
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    Names.shown(target()) + ": a network " + name + " is there already: " + foreign.get()
+                    ObjectNames.shown(target()) + ": a network " + name + " is there already: " + foreign.get()
                             + ". Name yours otherwise, or remove it (docker network rm " + name + ")",
                     false);
         }
@@ -50,9 +50,9 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
                 .isPresent();
         if (!asAsked) {
             if (there.isPresent()) {
-                engine.delete(Route.to("/networks", Networks.id(there.get())));
+                engine.delete(ApiPath.to("/networks", Networks.id(there.get())));
             }
-            engine.post(Route.to("/networks/create"), document);
+            engine.post(ApiPath.to("/networks/create"), document);
         }
         return Entries.NONE.with("name", Values.text(name));
     }

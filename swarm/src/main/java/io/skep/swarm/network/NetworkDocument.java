@@ -6,13 +6,13 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Seeing;
-import io.skep.swarm.document.Writing;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.EngineReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,42 +29,42 @@ final class NetworkDocument {
     private static final String OVERLAY = "overlay";
     private static final String ENCRYPTED = "encrypted";
     private static final Set<String> THE_DRIVERS_OWN =
-            Set.of("com.docker.network.driver.overlay.vxlanid_list", ENCRYPTED, NetworkCheck.MTU);
+            Set.of("com.docker.network.driver.overlay.vxlanid_list", ENCRYPTED, NetworkValidator.MTU);
 
     private NetworkDocument() {}
 
     /** A body with what is spelled in two ways spelled in one. */
     static Entries settled(Entries body) {
-        Entries settled = Pools.settled(body);
+        Entries settled = AddressPools.settled(body);
         Entries options = Values.entriesOf(body, "options");
-        String mtu = Values.textOf(options, NetworkCheck.MTU).orElse("");
+        String mtu = Values.textOf(options, NetworkValidator.MTU).orElse("");
         return mtu.matches("\\d{1,9}")
                 ? settled.with("mtu", Values.number(Integer.parseInt(mtu)))
-                        .with("options", options.with(NetworkCheck.MTU, Value.NOTHING))
+                        .with("options", options.with(NetworkValidator.MTU, Value.NOTHING))
                 : settled;
     }
 
     /** The swarm's network of a name; local networks of the manager's host do not count. */
-    static Optional<ObjectNode> find(EngineLook manager, String name) throws RemoteException, InterruptedException {
+    static Optional<ObjectNode> find(EngineReader manager, String name) throws RemoteException, InterruptedException {
         return filtered(manager, "name", name).stream()
                 .filter(network -> network.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
     /** The swarm's networks that pass one of the engine's filters. */
-    static List<ObjectNode> filtered(EngineLook manager, String filter, String text)
+    static List<ObjectNode> filtered(EngineReader manager, String filter, String text)
             throws RemoteException, InterruptedException {
-        return inSwarm(manager, Route.to("/networks").filtered(new TreeMap<>(Map.of(filter, List.of(text)))));
+        return inSwarm(manager, ApiPath.to("/networks").filtered(new TreeMap<>(Map.of(filter, List.of(text)))));
     }
 
     /** The network that carries the routing mesh. */
-    static Optional<ObjectNode> ingress(EngineLook manager) throws RemoteException, InterruptedException {
-        return inSwarm(manager, Route.to("/networks")).stream()
+    static Optional<ObjectNode> ingress(EngineReader manager) throws RemoteException, InterruptedException {
+        return inSwarm(manager, ApiPath.to("/networks")).stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
                 .findFirst();
     }
 
-    private static List<ObjectNode> inSwarm(EngineLook manager, Route route)
+    private static List<ObjectNode> inSwarm(EngineReader manager, ApiPath route)
             throws RemoteException, InterruptedException {
         return manager.list(route).stream()
                 .filter(network -> network.path("Scope").asString("").equals("swarm"))
@@ -73,10 +73,10 @@ final class NetworkDocument {
 
     /** The body of {@code POST /networks/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
-        ObjectNode document = Json.object();
-        document.put("Name", Names.docker(address));
+        ObjectNode document = EngineJson.object();
+        document.put("Name", ObjectNames.docker(address));
         document.put("CheckDuplicate", true);
-        new Writing(spec, document)
+        new DocumentWriter(spec, document)
                 .text("driver", "Driver")
                 .bool("internal", "Internal")
                 .bool("attachable", "Attachable")
@@ -89,35 +89,35 @@ final class NetworkDocument {
         Optional<String> from = Values.textOf(spec, CONFIG_FROM);
         if (from.isPresent()) {
             // Engines refuse whatever else is said of it, marks included.
-            Writing.inner(document, "ConfigFrom").put("Network", from.get());
+            DocumentWriter.inner(document, "ConfigFrom").put("Network", from.get());
             return document;
         }
-        ObjectNode ipam = Writing.inner(document, "IPAM");
+        ObjectNode ipam = DocumentWriter.inner(document, "IPAM");
         ipam.put("Driver", Values.textOf(spec, "ipam_driver").orElse("default"));
-        Writing.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
-        ArrayNode pools = Pools.written(spec);
+        DocumentWriter.map(ipam, "Options", Values.textMapOf(spec, "ipam_options"));
+        ArrayNode pools = AddressPools.written(spec);
         if (!pools.isEmpty()) {
             ipam.set("Config", pools);
         }
         TreeMap<String, String> options = new TreeMap<>(Values.textMapOf(spec, "options"));
-        Values.textOf(spec, "mtu").ifPresent(mtu -> options.put(NetworkCheck.MTU, mtu));
+        Values.textOf(spec, "mtu").ifPresent(mtu -> options.put(NetworkValidator.MTU, mtu));
         if (Values.boolOf(spec, ENCRYPTED).orElse(false)) {
             options.put(ENCRYPTED, "");
         }
-        Writing.map(document, "Options", options);
-        OwnLabels.write(Writing.inner(document, "Labels"), ownership, address, spec);
+        DocumentWriter.map(document, "Options", options);
+        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
         return document;
     }
 
     /** What an engine tells of a network, named as in the spec. */
     static Entries seen(JsonNode network) {
-        Entries options = new Seeing().map("options", network.path("Options")).entries();
+        Entries options = new ObservedValues().map("options", network.path("Options")).entries();
         Entries others = Values.entriesOf(options, "options");
         for (String own : THE_DRIVERS_OWN) {
             others = others.with(own, Value.NOTHING);
         }
         JsonNode ipam = network.path("IPAM");
-        Seeing seeing = new Seeing()
+        ObservedValues seeing = new ObservedValues()
                 .text("driver", network.path("Driver"))
                 .text("ipam_driver", ipam.path("Driver"))
                 .map("ipam_options", ipam.path("Options"))
@@ -128,11 +128,11 @@ final class NetworkDocument {
                 .bool("ingress", network.path("Ingress"))
                 .put(ENCRYPTED, Values.bool(network.path("Options").has(ENCRYPTED)))
                 .put("options", others)
-                .put("labels", OwnLabels.seen(network.path("Labels")));
-        Optional.of(network.path("Options").path(NetworkCheck.MTU).asString(""))
+                .put("labels", OwnerLabels.seen(network.path("Labels")));
+        Optional.of(network.path("Options").path(NetworkValidator.MTU).asString(""))
                 .filter(mtu -> mtu.matches("\\d{1,9}"))
                 .ifPresent(mtu -> seeing.put("mtu", Values.number(Integer.parseInt(mtu))));
-        Pools.read(ipam.path("Config"), seeing);
+        AddressPools.read(ipam.path("Config"), seeing);
         return seeing.entries();
     }
 
@@ -148,7 +148,7 @@ final class NetworkDocument {
 
     /** What is recorded of a network. */
     static Entries outputs(JsonNode network) {
-        return new Seeing()
+        return new ObservedValues()
                 .text(NetworkType.ID, network.path("Id"))
                 .text("name", network.path("Name"))
                 .entries();
@@ -156,8 +156,8 @@ final class NetworkDocument {
 
     /** The same of one that is ours, given what is recorded: where it cannot bear our marks, the record says so. */
     static Entries ownOutputs(JsonNode network, Entries recorded) {
-        boolean bare = !from(network).isEmpty() && OwnLabels.unmarked(network.path("Labels"));
-        Entries outputs = OwnLabels.kept(recorded, outputs(network));
-        return bare ? outputs.with(OwnLabels.TAKEN_UP, Values.bool(true)) : outputs;
+        boolean bare = !from(network).isEmpty() && OwnerLabels.unmarked(network.path("Labels"));
+        Entries outputs = OwnerLabels.kept(recorded, outputs(network));
+        return bare ? outputs.with(OwnerLabels.TAKEN_UP, Values.bool(true)) : outputs;
     }
 }

@@ -1,26 +1,26 @@
 package io.skep.swarm.network;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Owned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.swarm.cluster.Adoption;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Marked;
 import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.OwnedObjects;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class NetworkType implements ResourceType {
 
     /** The block {@code network "name" { ... }}. */
     public static BlockType block() {
-        return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkCheck(), NetworkDocument::settled);
+        return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkValidator(), NetworkDocument::settled);
     }
 
     @Override
@@ -55,25 +55,25 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         return Managers.look(window, manager -> seen(window, target, Networks.of(manager, window, target)));
     }
 
-    private static Seen seen(Window window, Target target, Optional<ObjectNode> network) {
+    private static Observed seen(ReadContext window, RefreshTarget target, Optional<ObjectNode> network) {
         if (network.isEmpty()) {
-            return new Seen.Absent();
+            return new Observed.Absent();
         }
         Optional<String> foreign = Networks.foreign(window, target.address(), target.outputs(), network.get());
         return foreign.isPresent()
-                ? new Seen.Foreign("a network " + Names.docker(target.address()) + " is there: " + foreign.get())
-                : new Seen.Present(
+                ? new Observed.Foreign("a network " + ObjectNames.docker(target.address()) + " is there: " + foreign.get())
+                : new Observed.Present(
                         NetworkDocument.seen(network.get()),
                         NetworkDocument.ownOutputs(network.get(), target.outputs()));
     }
 
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
-        return Optional.of(Adoption.of(
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(AdoptionCheck.of(
                 this,
                 window,
                 target,
@@ -85,15 +85,15 @@ public final class NetworkType implements ResourceType {
 
     @Override
     public Optional<String> bound(Address from, Address to, Entries spec) {
-        return Adoption.bound(from, to);
+        return AdoptionCheck.bound(from, to);
     }
 
     @Override
-    public List<Owned> ours(Window window) throws RemoteException, InterruptedException {
-        return Marked.in(
+    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
+        return OwnedObjects.in(
                 window,
-                Route.to("/networks"),
-                network -> OwnLabels.owned(
+                ApiPath.to("/networks"),
+                network -> OwnerLabels.owned(
                         network.path("Labels"), window.ownership(), kind(), NetworkDocument.outputs(network)));
     }
 
@@ -112,8 +112,8 @@ public final class NetworkType implements ResourceType {
         if (NetworkDocument.takes(after) || NetworkDocument.takes(before)) {
             return Optional.of("one with settings of the nodes is known by its name alone");
         }
-        for (Cidr wanted : Pools.subnets(after)) {
-            for (Cidr there : Pools.subnets(before)) {
+        for (Cidr wanted : AddressPools.subnets(after)) {
+            for (Cidr there : AddressPools.subnets(before)) {
                 if (wanted.overlaps(there)) {
                     return Optional.of("both would have the subnet " + wanted);
                 }
@@ -123,7 +123,7 @@ public final class NetworkType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateNetwork(address, after));
             case Change.Delete delete -> removal(delete, planned);
@@ -134,7 +134,7 @@ public final class NetworkType implements ResourceType {
         };
     }
 
-    private static List<Step> removal(Change.Delete delete, Planned planned) {
+    private static List<Step> removal(Change.Delete delete, PlanContext planned) {
         Address address = delete.address();
         boolean stays = switch (planned.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
@@ -145,11 +145,11 @@ public final class NetworkType implements ResourceType {
                 planned.spec(address).isPresent();
         };
         if (stays) {
-            return List.of(new LeaveFormerNetwork(address), new RemoveFormerNetwork(address));
+            return List.of(new LeaveDeposedNetwork(address), new RemoveDeposedNetwork(address));
         }
         if (delete.isOfFormer() && !(planned.change(address) instanceof Change.Replace)) {
             // It was set aside for another that is not wanted any more: services have nowhere to move.
-            return List.of(new RemoveFormerNetwork(address));
+            return List.of(new RemoveDeposedNetwork(address));
         }
         boolean mesh = Values.boolOf(delete.before(), "ingress").orElse(false);
         boolean meshAgain = planned.change(address) instanceof Change.Replace replace
@@ -163,8 +163,8 @@ public final class NetworkType implements ResourceType {
     public Map<String, Class<? extends Step>> acts() {
         return Map.of(
                 "CreateNetwork", CreateNetwork.class,
-                "LeaveFormerNetwork", LeaveFormerNetwork.class,
-                "RemoveFormerNetwork", RemoveFormerNetwork.class,
+                "LeaveFormerNetwork", LeaveDeposedNetwork.class,
+                "RemoveFormerNetwork", RemoveDeposedNetwork.class,
                 "RemoveNetwork", RemoveNetwork.class,
                 "RestoreIngress", RestoreIngress.class);
     }

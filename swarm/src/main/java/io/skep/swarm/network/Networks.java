@@ -1,16 +1,16 @@
 package io.skep.swarm.network;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.RefreshTarget;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Target;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,12 +26,12 @@ public final class Networks {
     private Networks() {}
 
     /** The network of a resource: by its recorded id; else the one of its name or marks that is no former one. */
-    static Optional<ObjectNode> of(EngineLook manager, Window window, Target target)
+    static Optional<ObjectNode> of(EngineReader manager, ReadContext window, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Address address = target.address();
         Optional<String> recorded = Values.textOf(target.outputs(), NetworkType.ID);
         if (recorded.isPresent()) {
-            Optional<ObjectNode> there = manager.find(Route.to("/networks", recorded.get()))
+            Optional<ObjectNode> there = manager.find(ApiPath.to("/networks", recorded.get()))
                     .filter(network -> id(network).equals(recorded.get()));
             if (there.isPresent()) {
                 return there;
@@ -46,15 +46,15 @@ public final class Networks {
                 .findFirst()
                 // What others made under its name is in the way.
                 .or(() -> candidates.stream()
-                        .filter(network -> name(network).equals(Names.docker(address)))
+                        .filter(network -> name(network).equals(ObjectNames.docker(address)))
                         .findFirst());
-        return found.isEmpty() ? found : manager.find(Route.to("/networks", id(found.get())));
+        return found.isEmpty() ? found : manager.find(ApiPath.to("/networks", id(found.get())));
     }
 
     /** Those with its plain name, and those that bear its address: a manager finds by whole names only. */
-    private static List<ObjectNode> candidates(EngineLook manager, Address address)
+    private static List<ObjectNode> candidates(EngineReader manager, Address address)
             throws RemoteException, InterruptedException {
-        List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.filtered(manager, "name", Names.docker(address)));
+        List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.filtered(manager, "name", ObjectNames.docker(address)));
         for (ObjectNode marked : NetworkDocument.filtered(manager, "label", Ownership.ADDRESS_LABEL + "=" + address)) {
             if (candidates.stream().noneMatch(there -> id(there).equals(id(marked)))) {
                 candidates.add(marked);
@@ -64,7 +64,7 @@ public final class Networks {
     }
 
     /** Every network that an address has or had, by the records and by the marks. */
-    static List<ObjectNode> all(EngineLook manager, Window window, Address address)
+    static List<ObjectNode> all(EngineReader manager, ReadContext window, Address address)
             throws RemoteException, InterruptedException {
         List<ObjectNode> ours = new ArrayList<>();
         for (ObjectNode network : candidates(manager, address)) {
@@ -76,7 +76,7 @@ public final class Networks {
     }
 
     /** The ids of what an address had before, while it is still recorded. */
-    static Set<String> formers(Window window, Address address) {
+    static Set<String> formers(ReadContext window, Address address) {
         Set<String> ids = new HashSet<>();
         window.outputs(address.kind()).forEach((each, outputs) -> {
             if (each.isFormer() && each.current().equals(address)) {
@@ -86,11 +86,11 @@ public final class Networks {
         return ids;
     }
 
-    private static boolean isOf(Window window, Address address, ObjectNode network) {
-        String marked = OwnLabels.address(network.path("Labels"));
+    private static boolean isOf(ReadContext window, Address address, ObjectNode network) {
+        String marked = OwnerLabels.address(network.path("Labels"));
         if (!marked.isEmpty()) {
             return marked.equals(address.toString())
-                    && OwnLabels.foreign(network.path("Labels"), window.ownership())
+                    && OwnerLabels.foreign(network.path("Labels"), window.ownership())
                             .isEmpty();
         }
         if (begun(window, address, network)) {
@@ -99,7 +99,7 @@ public final class Networks {
         // What was taken up bears no marks.
         return window.outputs(address.kind()).entrySet().stream()
                 .filter(each -> each.getKey().current().equals(address))
-                .anyMatch(each -> OwnLabels.foreign(
+                .anyMatch(each -> OwnerLabels.foreign(
                                 network.path("Labels"),
                                 window.ownership(),
                                 each.getValue(),
@@ -109,23 +109,23 @@ public final class Networks {
     }
 
     /** Why a network of its name is not ours; empty where it is. */
-    static Optional<String> foreign(Window window, Address address, Entries recorded, ObjectNode network) {
+    static Optional<String> foreign(ReadContext window, Address address, Entries recorded, ObjectNode network) {
         return begun(window, address, network)
                 ? Optional.empty()
-                : OwnLabels.foreign(network.path("Labels"), window.ownership(), recorded, NetworkType.ID, id(network));
+                : OwnerLabels.foreign(network.path("Labels"), window.ownership(), recorded, NetworkType.ID, id(network));
     }
 
     /**
      * Whether it is what an act of ours made whose end is not recorded. Engines let a network with settings of the nodes bear no marks; but
      * nothing is begun where somebody else's has the name.
      */
-    private static boolean begun(Window window, Address address, ObjectNode network) {
+    private static boolean begun(ReadContext window, Address address, ObjectNode network) {
         Entries outputs = window.outputs(address.kind()).get(address);
         return outputs != null
                 && Values.textOf(outputs, NetworkType.ID).isEmpty()
                 && !NetworkDocument.from(network).isEmpty()
-                && OwnLabels.unmarked(network.path("Labels"))
-                && name(network).equals(Names.docker(address));
+                && OwnerLabels.unmarked(network.path("Labels"))
+                && name(network).equals(ObjectNames.docker(address));
     }
 
     static String id(ObjectNode network) {
@@ -137,27 +137,27 @@ public final class Networks {
     }
 
     /** The ids of the networks that a spec refers to, by what it calls them. */
-    public static SortedMap<String, String> ids(EngineLook manager, Window window, List<String> references)
+    public static SortedMap<String, String> ids(EngineReader manager, ReadContext window, List<String> references)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
         for (String reference : references) {
-            Address address = Names.referred("network", reference);
+            Address address = ObjectNames.referred("network", reference);
             Entries outputs = window.outputs(address);
-            Target target = new Target(address, Optional.empty(), Optional.empty(), outputs);
+            RefreshTarget target = new RefreshTarget(address, Optional.empty(), Optional.empty(), outputs);
             ids.put(
                     reference,
                     of(manager, window, target)
                             .map(Networks::id)
                             .orElseThrow(() ->
-                                    new RemoteException("The swarm has no network " + Names.docker(address), false)));
+                                    new RemoteException("The swarm has no network " + ObjectNames.docker(address), false)));
         }
         return ids;
     }
 
     /** The ids of what the networks that a spec refers to were before, on which a service stays until all have moved. */
-    public static Set<String> formers(Window window, List<String> references) {
+    public static Set<String> formers(ReadContext window, List<String> references) {
         Set<String> ids = new HashSet<>();
-        references.forEach(reference -> ids.addAll(formers(window, Names.referred("network", reference))));
+        references.forEach(reference -> ids.addAll(formers(window, ObjectNames.referred("network", reference))));
         return ids;
     }
 
@@ -166,14 +166,14 @@ public final class Networks {
      * service is on that too, or where there is none yet.
      */
     public static SortedMap<String, String> called(
-            EngineLook manager, Window window, List<String> references, List<String> attached)
+            EngineReader manager, ReadContext window, List<String> references, List<String> attached)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> called = new TreeMap<>();
-        for (ObjectNode network : manager.list(Route.to("/networks"))) {
+        for (ObjectNode network : manager.list(ApiPath.to("/networks"))) {
             called.put(id(network), name(network));
         }
         for (String reference : references) {
-            Address address = Names.referred("network", reference);
+            Address address = ObjectNames.referred("network", reference);
             Optional<String> present = Values.textOf(window.outputs(address), NetworkType.ID);
             boolean moved = present.isEmpty() || attached.contains(present.get());
             formers(window, address).forEach(former -> called.put(former, moved ? reference : former));

@@ -1,16 +1,16 @@
 package io.skep.swarm.network;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.Engines;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.manager.HostEngines;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,20 +29,20 @@ public record RemoveConfigNetwork(Address address, String host, String name) imp
 
     @Override
     public String title() {
-        return "Remove config network " + name + " from " + Names.shown(target());
+        return "Remove config network " + name + " from " + ObjectNames.shown(target());
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
-        if (!(world.seen(target().as("engine")) instanceof Seen.Present)) {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        if (!(world.seen(target().as("engine")) instanceof Observed.Present)) {
             return Entries.NONE;
         }
-        EngineApi engine = Engines.act(world, target());
+        EngineApi engine = HostEngines.act(world, target());
         Optional<ObjectNode> there = ConfigNetworks.find(engine, name)
-                .filter(network -> OwnLabels.foreign(network.path("Labels"), world.ownership())
+                .filter(network -> OwnerLabels.foreign(network.path("Labels"), world.ownership())
                         .isEmpty());
         if (there.isPresent()) {
-            engine.delete(Route.to("/networks", Networks.id(there.get())));
+            engine.delete(ApiPath.to("/networks", Networks.id(there.get())));
         }
         return Entries.NONE;
     }

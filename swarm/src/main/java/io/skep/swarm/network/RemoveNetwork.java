@@ -1,11 +1,11 @@
 package io.skep.swarm.network;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.document.Names;
+import io.skep.swarm.document.ObjectNames;
 import java.util.Set;
 
 /** Removes a network, whatever its name has become; those it had before are removed for themselves. */
@@ -18,12 +18,12 @@ public record RemoveNetwork(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove network " + Names.docker(address);
+        return "Remove network " + ObjectNames.docker(address);
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         Set<String> formers = Networks.formers(world, address);
-        return Removal.of(world, address, id -> !formers.contains(id));
+        return NetworkRemover.of(world, address, id -> !formers.contains(id));
     }
 }

@@ -1,14 +1,24 @@
 package io.skep.swarm.node;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Autolock;
-import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.membership.ApplyNodeSettings;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.RemoveBrokenJoin;
+import io.skep.swarm.node.membership.RenewAddresses;
+import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +29,7 @@ import java.util.Optional;
  *
  * @param after the wanted spec
  */
-record NodeJoin(Address address, Entries after, Planned planned) {
+record NodeJoin(Address address, Entries after, PlanContext planned) {
 
     /** Of a node that is not recorded, which may have been begun. */
     List<Step> steps() {
@@ -74,7 +84,7 @@ record NodeJoin(Address address, Entries after, Planned planned) {
     /** Whether it is a node already, and is drained for its engine by this run or was by an earlier one. */
     private boolean isChecked() {
         return found().filter(outputs ->
-                        Outage.comes(planned, address) || Noted.in(outputs).isPresent())
+                        EngineOutage.comes(planned, address) || PreDrainSnapshot.in(outputs).isPresent())
                 .isPresent();
     }
 
@@ -82,7 +92,7 @@ record NodeJoin(Address address, Entries after, Planned planned) {
     private Optional<Entries> found() {
         return planned.change(address) instanceof Change.Create create
                         && create.resumed()
-                        && planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
+                        && planned.seen(address) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Optional.of(outputs)
                 : Optional.empty();
     }
@@ -90,7 +100,7 @@ record NodeJoin(Address address, Entries after, Planned planned) {
     /** Whether a run that was broken off made it a manager, where it is now to be a worker. */
     private boolean begunAsManager() {
         return !NodeType.manager(after)
-                && planned.seen(address) instanceof Seen.Present seen
+                && planned.seen(address) instanceof Observed.Present seen
                 && NodeType.manager(seen.values());
     }
 
@@ -100,7 +110,7 @@ record NodeJoin(Address address, Entries after, Planned planned) {
      */
     private List<Step> afterFirst() {
         // What an earlier run broke off may have been this; it has nothing to do where it was not.
-        boolean brokenOff = planned.begun(address) && planned.seen(address) instanceof Seen.Present;
+        boolean brokenOff = planned.begun(address) && planned.seen(address) instanceof Observed.Present;
         return brokenOff || (tellsFormerAddress() && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))
                 : List.of();
@@ -109,8 +119,8 @@ record NodeJoin(Address address, Entries after, Planned planned) {
     private boolean tellsFormerAddress() {
         return Cluster.begunOn(planned)
                 .map(host -> planned.seen(host.as("node")))
-                .filter(seen -> seen instanceof Seen.Present(Entries values, var _)
-                        && Values.textOf(values, Memberships.FORMER_ADDRESS).isPresent())
+                .filter(seen -> seen instanceof Observed.Present(Entries values, var _)
+                        && Values.textOf(values, NodeDocument.FORMER_ADDRESS).isPresent())
                 .isPresent();
     }
 

@@ -4,21 +4,43 @@ import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.drain.ActivateNode;
+import io.skep.swarm.node.drain.CheckUpgraded;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.drain.DrainManually;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.node.drain.SnapshotServices;
+import io.skep.swarm.node.membership.ApplyNodeSettings;
+import io.skep.swarm.node.membership.AwaitNode;
+import io.skep.swarm.node.membership.CheckQuorum;
+import io.skep.swarm.node.membership.CheckUnlockKey;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.IdentifyNode;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.LeaveSwarm;
+import io.skep.swarm.node.membership.PromoteNode;
+import io.skep.swarm.node.membership.RemoveBrokenJoin;
+import io.skep.swarm.node.membership.RemoveNode;
+import io.skep.swarm.node.membership.RenewAddresses;
+import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.node.model.NodeDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +53,7 @@ public final class NodeType implements ResourceType {
 
     /** What may be written in the block {@code swarm} of a host. */
     public static final Schema BLOCK = Schema.of(
-            required("role", new Type.OneOf(List.of(Memberships.MANAGER, "worker")), "Manager or worker."),
+            required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "Manager or worker."),
             defaulted(
                     "labels",
                     new Type.MapOf(new Type.Text(), true),
@@ -53,7 +75,7 @@ public final class NodeType implements ResourceType {
                             "The address on which a manager listens: like advertise_addr, with a port, such as eth1:2377.")
                     .replacing(),
             optional(
-                    Memberships.EXCLUSIVE,
+                    NodeDocument.EXCLUSIVE,
                     new Type.Bool(),
                     "Whether to remove node labels that the topology does not set."),
             optional("data_path_addr", new Type.Text(), "The address for overlay traffic, given like advertise_addr.")
@@ -61,18 +83,18 @@ public final class NodeType implements ResourceType {
 
     private static final Schema SCHEMA = Schema.of(
                     defaulted(
-                                    Memberships.JOINED,
+                                    NodeDocument.JOINED,
                                     new Type.Bool(),
                                     Values.bool(true),
                                     "Whether the host and the swarm agree that it is this node.")
                             .replacing(),
-                    optional(Memberships.LOCKED, new Type.Bool(), "Whether the manager is locked."),
+                    optional(NodeDocument.LOCKED, new Type.Bool(), "Whether the manager is locked."),
                     optional(
-                            Memberships.FORMER_ADDRESS,
+                            NodeDocument.FORMER_ADDRESS,
                             new Type.Text(),
                             "An address that the node still advertises but no longer has."),
                     optional(
-                            Memberships.OTHER_LABELS,
+                            NodeDocument.OTHER_LABELS,
                             new Type.ListOf(new Type.Text(), false),
                             "Labels on the node that the topology does not set."))
             .withAttributes(BLOCK.attributes());
@@ -86,9 +108,9 @@ public final class NodeType implements ResourceType {
      */
     public static Resource resource(Address host, Entries body, String place) {
         TreeSet<Address> needs = new TreeSet<>(List.of(host, host.as("engine"), Cluster.ADDRESS));
-        Entries spec = body.with(Memberships.JOINED, Values.bool(true));
-        if (Values.boolOf(body, Memberships.EXCLUSIVE).orElse(false)) {
-            spec = spec.with(Memberships.OTHER_LABELS, Values.texts(List.of()));
+        Entries spec = body.with(NodeDocument.JOINED, Values.bool(true));
+        if (Values.boolOf(body, NodeDocument.EXCLUSIVE).orElse(false)) {
+            spec = spec.with(NodeDocument.OTHER_LABELS, Values.texts(List.of()));
         }
         return new Resource(host.as("node"), spec, needs, place);
     }
@@ -98,7 +120,7 @@ public final class NodeType implements ResourceType {
         return manager(node.spec())
                 ? new Resource(
                         node.address(),
-                        node.spec().with(Memberships.LOCKED, Values.bool(false)),
+                        node.spec().with(NodeDocument.LOCKED, Values.bool(false)),
                         node.needs(),
                         node.place())
                 : node;
@@ -120,28 +142,28 @@ public final class NodeType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
-        return NodeLook.look(window, target);
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+        return NodeRefresher.look(window, target);
     }
 
     /** A node of a swarm that was made by hand: what looking finds, where its id or host name is the one typed. */
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
-        Seen seen = look(window, target);
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+        Observed seen = look(window, target);
         return Optional.of(
-                seen instanceof Seen.Present(Entries _, Entries outputs) && !Memberships.called(outputs, id)
-                        ? new Seen.Foreign(
-                                "it is the node " + Memberships.id(outputs).orElse("?"))
+                seen instanceof Observed.Present(Entries _, Entries outputs) && !NodeDocument.called(outputs, id)
+                        ? new Observed.Foreign(
+                                "it is the node " + NodeDocument.id(outputs).orElse("?"))
                         : seen);
     }
 
-    /** A node follows each {@link Outage} of its engine; any other change of it may lock a manager while autolock is on. */
+    /** A node follows each {@link EngineOutage} of its engine; any other change of it may lock a manager while autolock is on. */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
-        boolean changed = need.address().kind().equals(Outage.ENGINE)
+        boolean changed = need.address().kind().equals(EngineOutage.ENGINE)
                 && (need instanceof Change.Update || need instanceof Change.Replace);
-        Optional<String> outage = Outage.of(need);
-        if (outage.isEmpty() && !(changed && Memberships.mayBeLocked(wanted))) {
+        Optional<String> outage = EngineOutage.of(need);
+        if (outage.isEmpty() && !(changed && NodeDocument.mayBeLocked(wanted))) {
             return List.of();
         }
         String address = need.address().toString();
@@ -159,12 +181,12 @@ public final class NodeType implements ResourceType {
     }
 
     @Override
-    public List<Step> before(Change.Update change, Change need, Planned planned) {
+    public List<Step> before(Change.Update change, Change need, PlanContext planned) {
         return new NodeUpdate(change, planned).before(need);
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 new NodeJoin(address, after, planned).steps();
@@ -175,14 +197,14 @@ public final class NodeType implements ResourceType {
                 yield steps;
             }
             case Change.Delete(Address address, Entries before, String _) ->
-                planned.seen(address) instanceof Seen.Absent(String left) && !left.isEmpty()
+                planned.seen(address) instanceof Observed.Absent(String left) && !left.isEmpty()
                         ? List.of(new RemoveBrokenJoin(address))
                         : removed(address, before, planned);
             case Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
-    private static List<Step> removed(Address address, Entries before, Planned planned) {
+    private static List<Step> removed(Address address, Entries before, PlanContext planned) {
         String swarm = anyManagerWanted(planned) ? DemoteNode.SWARM_STAYS : DemoteNode.SWARM_ENDS;
         List<Step> steps = new ArrayList<>();
         if (manager(before)) {
@@ -195,13 +217,13 @@ public final class NodeType implements ResourceType {
     }
 
     /** Whether the topology wants a manager; without one the swarm ends with this plan. */
-    public static boolean anyManagerWanted(Planned planned) {
+    public static boolean anyManagerWanted(PlanContext planned) {
         return planned.wanted("node").stream()
                 .anyMatch(node -> planned.spec(node).filter(NodeType::manager).isPresent());
     }
 
     static boolean manager(Entries spec) {
-        return Values.textOf(spec, "role").filter(Memberships.MANAGER::equals).isPresent();
+        return Values.textOf(spec, "role").filter(NodeDocument.MANAGER::equals).isPresent();
     }
 
     @Override
@@ -216,15 +238,15 @@ public final class NodeType implements ResourceType {
                 Map.entry("PromoteNode", PromoteNode.class),
                 Map.entry("DemoteNode", DemoteNode.class),
                 Map.entry("DrainNode", DrainNode.class),
-                Map.entry("NoteServices", NoteServices.class),
-                Map.entry("MakeWay", MakeWay.class),
+                Map.entry("NoteServices", SnapshotServices.class),
+                Map.entry("MakeWay", DrainForUpgrade.class),
                 Map.entry("CheckUpgraded", CheckUpgraded.class),
-                Map.entry("SpareNode", SpareNode.class),
+                Map.entry("SpareNode", CheckQuorum.class),
                 Map.entry("AwaitNode", AwaitNode.class),
-                Map.entry("VacateNode", VacateNode.class),
+                Map.entry("VacateNode", DrainManually.class),
                 Map.entry("ActivateNode", ActivateNode.class),
                 Map.entry("LeaveSwarm", LeaveSwarm.class),
-                Map.entry("RecogniseNode", RecogniseNode.class),
+                Map.entry("RecogniseNode", IdentifyNode.class),
                 Map.entry("RemoveNode", RemoveNode.class),
                 Map.entry("RenewAddresses", RenewAddresses.class));
     }

@@ -1,31 +1,43 @@
 package io.skep.swarm.node;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Autolock;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.cluster.Upgrades;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.cluster.UpgradePolicy;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.drain.CheckUpgraded;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.drain.SnapshotServices;
+import io.skep.swarm.node.membership.ApplyNodeSettings;
+import io.skep.swarm.node.membership.CheckUnlockKey;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.IdentifyNode;
+import io.skep.swarm.node.membership.PromoteNode;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.EngineOutage;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The acts that change a node that is there, and those around an {@link Outage} of its engine: its tasks run elsewhere before, and it is checked
+ * The acts that change a node that is there, and those around an {@link EngineOutage} of its engine: its tasks run elsewhere before, and it is checked
  * once it takes tasks again. Pure.
  */
-record NodeUpdate(Change.Update change, Planned planned) {
+record NodeUpdate(Change.Update change, PlanContext planned) {
 
     /**
      * Whether a manager that is to be a worker becomes one before its engine is changed; where the swarm itself was not recorded no other manager
      * can be there by then.
      */
-    static boolean demotedBefore(Address address, Planned planned) {
-        return !(planned.change(address.as(Outage.ENGINE)) instanceof Change.NoOp)
+    static boolean demotedBefore(Address address, PlanContext planned) {
+        return !(planned.change(address.as(EngineOutage.ENGINE)) instanceof Change.NoOp)
                 && !(planned.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
@@ -38,7 +50,7 @@ record NodeUpdate(Change.Update change, Planned planned) {
             return need instanceof Change.Create && locksAtStart() ? List.of(new UnlockNode(address)) : List.of();
         }
         List<Step> steps = new ArrayList<>();
-        if (need.address().kind().equals(Outage.ENGINE)) {
+        if (need.address().kind().equals(EngineOutage.ENGINE)) {
             // As a worker its engine may restart without being missed by the managers.
             if (demotes()) {
                 if (demotedBefore(address, planned)) {
@@ -46,13 +58,13 @@ record NodeUpdate(Change.Update change, Planned planned) {
                 }
             } else if (unrecorded && NodeType.manager(change.before())) {
                 // Others may have to go before its engine can be changed, and then it is the one that is asked.
-                steps.add(new RecogniseNode(address));
+                steps.add(new IdentifyNode(address));
             }
         }
         if (begins(need)) {
-            steps.add(new NoteServices(address));
+            steps.add(new SnapshotServices(address));
             steps.addAll(keyChecked());
-            steps.add(new MakeWay(address, Upgrades.of(planned).surge()));
+            steps.add(new DrainForUpgrade(address, UpgradePolicy.of(planned).surge()));
         } else if (reloads(need)) {
             // An engine that does not take new settings while it runs is restarted after all.
             steps.addAll(keyChecked());
@@ -62,9 +74,9 @@ record NodeUpdate(Change.Update change, Planned planned) {
 
     /** Whether an engine that runs is changed without an outage, in a swarm that is autolocked or was asked to be. */
     private boolean reloads(Change need) {
-        return Outage.runs(need)
-                && !Outage.comes(planned, change.address())
-                && (Autolock.isOn(planned) || Memberships.mayBeLocked(change.after()));
+        return EngineOutage.runs(need)
+                && !EngineOutage.comes(planned, change.address())
+                && (Autolock.isOn(planned) || NodeDocument.mayBeLocked(change.after()));
     }
 
     private List<Step> keyChecked() {
@@ -73,9 +85,9 @@ record NodeUpdate(Change.Update change, Planned planned) {
 
     /** Whether an outage begins with the change of this need: where host and engine are changed, the host comes first. */
     private boolean begins(Change need) {
-        return Outage.of(need).isPresent()
-                && (need.address().kind().equals(Outage.HOST)
-                        || Outage.of(planned.change(change.address().as(Outage.HOST)))
+        return EngineOutage.of(need).isPresent()
+                && (need.address().kind().equals(EngineOutage.HOST)
+                        || EngineOutage.of(planned.change(change.address().as(EngineOutage.HOST)))
                                 .isEmpty());
     }
 
@@ -88,13 +100,13 @@ record NodeUpdate(Change.Update change, Planned planned) {
             steps.add(new UnlockNode(address));
         }
         String role = Values.textOf(after, "role").orElse("");
-        if (role.equals(Memberships.MANAGER)
+        if (role.equals(NodeDocument.MANAGER)
                 && !Values.textOf(change.before(), "role").orElse(role).equals(role)) {
             steps.add(new PromoteNode(address));
         } else if (demotes() && !demotedBefore(address, planned)) {
             steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
         }
-        steps.add(new ApplyNodeSettings(address, after, OwnLabels.dropped(change.differences())));
+        steps.add(new ApplyNodeSettings(address, after, OwnerLabels.dropped(change.differences())));
         if (isChecked()) {
             steps.add(check(address, planned));
         }
@@ -102,22 +114,22 @@ record NodeUpdate(Change.Update change, Planned planned) {
     }
 
     /** The last act of an outage. */
-    static Step check(Address address, Planned planned) {
-        return new CheckUpgraded(address, Upgrades.of(planned).observe());
+    static Step check(Address address, PlanContext planned) {
+        return new CheckUpgraded(address, UpgradePolicy.of(planned).observe());
     }
 
     /** Whether its engine goes, or an earlier run drained it for that and did not come to the check; where the node cannot tell, it may be so. */
     private boolean isChecked() {
         Address address = change.address();
-        return Outage.comes(planned, address)
-                || (planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
-                        ? Noted.in(outputs).isPresent()
+        return EngineOutage.comes(planned, address)
+                || (planned.seen(address) instanceof Observed.Present(Entries _, Entries outputs)
+                        ? PreDrainSnapshot.in(outputs).isPresent()
                         : planned.begun(address));
     }
 
     /** Whether it is locked, or may be once its engine or host has been changed. */
     private boolean mayBeLocked() {
-        return differs(Memberships.LOCKED) || (locksAtStart() && (differs(Outage.ENGINE) || differs(Outage.HOST)));
+        return differs(NodeDocument.LOCKED) || (locksAtStart() && (differs(EngineOutage.ENGINE) || differs(EngineOutage.HOST)));
     }
 
     /** Whether it is a manager of an autolocked swarm while its engine is changed. */

@@ -1,23 +1,30 @@
 package io.skep.swarm.node;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
-import io.skep.plans.plan.Plan;
-import io.skep.plans.plan.PlannedStep;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.NodeAddresses;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.Words;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.NodeAddresses;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.node.drain.TaskEvacuation;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.node.model.NodeDocument;
+import io.skep.swarm.node.model.ReplicaStatus;
 import io.skep.swarm.service.RemoveService;
 import io.skep.swarm.service.ServiceType;
 import java.util.ArrayList;
@@ -34,17 +41,17 @@ public final class SwarmPreflight {
     private static final Set<String> ON_HOSTS = Set.of("host", "engine");
 
     private final Plan plan;
-    private final Window window;
+    private final ReadContext window;
     private final Map<Address, Change> changes = new HashMap<>();
 
-    private SwarmPreflight(Plan plan, Window window) {
+    private SwarmPreflight(Plan plan, ReadContext window) {
         this.plan = plan;
         this.window = window;
         plan.changes().forEach(change -> changes.put(change.address(), change));
     }
 
     /** Errors must stop the apply. A host that does not answer is left to the steps, which wait for it. */
-    public static List<Diagnostic> check(Plan plan, Window window) throws InterruptedException {
+    public static List<Diagnostic> check(Plan plan, ReadContext window) throws InterruptedException {
         SwarmPreflight preflight = new SwarmPreflight(plan, window);
         List<Diagnostic> found = new ArrayList<>(preflight.joinAddresses());
         found.addAll(preflight.drains());
@@ -59,7 +66,7 @@ public final class SwarmPreflight {
             Entries asked = NodeAddresses.asked(join.spec());
             boolean named = asked.entries().keySet().stream()
                     .anyMatch(key -> Values.textOf(asked, key).isPresent());
-            if (!named || !(window.seen(host) instanceof Seen.Present) || !(change(host) instanceof Change.NoOp)) {
+            if (!named || !(window.seen(host) instanceof Observed.Present) || !(change(host) instanceof Change.NoOp)) {
                 continue;
             }
             try {
@@ -76,7 +83,7 @@ public final class SwarmPreflight {
                 }
             } catch (RemoteException failure) {
                 if (!failure.retryable()) {
-                    errors.add(Diagnostic.error(host.label() + " cannot join the swarm", Words.of(failure) + ".")
+                    errors.add(Diagnostic.error(host.label() + " cannot join the swarm", ErrorText.of(failure) + ".")
                             .withHint("Correct the address in the host's swarm block."));
                 }
             }
@@ -86,7 +93,7 @@ public final class SwarmPreflight {
 
     private List<Diagnostic> drains() throws InterruptedException {
         TreeSet<Address> drained = new TreeSet<>();
-        steps(MakeWay.class).forEach(step -> drained.add(step.address()));
+        steps(DrainForUpgrade.class).forEach(step -> drained.add(step.address()));
         steps(DrainNode.class).forEach(step -> drained.add(step.address()));
         if (drained.isEmpty()) {
             return List.of();
@@ -101,7 +108,7 @@ public final class SwarmPreflight {
                             : lostTasks(reached.engine(), drained);
                 } catch (RemoteException failure) {
                     yield List.of(Diagnostic.warning(
-                            "The services could not be checked before the drain", Words.of(failure) + "."));
+                            "The services could not be checked before the drain", ErrorText.of(failure) + "."));
                 }
             }
         };
@@ -109,13 +116,13 @@ public final class SwarmPreflight {
 
     /** A plan that changes a host or an engine may be what brings the managers back, and an election ends by itself. */
     private List<Diagnostic> withoutManager(Managers.Found.Silent silent) {
-        List<Address> managers = window.having("node", "role", Memberships.MANAGER).stream()
+        List<Address> managers = window.having("node", "role", NodeDocument.MANAGER).stream()
                 .map(node -> node.as("host"))
                 .toList();
         List<Address> stopped =
                 managers.stream().filter(host -> window.seen(host).stopped()).toList();
         boolean destroyedWhileOff = managers.stream()
-                .allMatch(host -> window.seen(host) instanceof Seen.Absent
+                .allMatch(host -> window.seen(host) instanceof Observed.Absent
                         || (stopped.contains(host) && change(host) instanceof Change.Delete));
         boolean mayRecover = !steps(UnlockNode.class).isEmpty()
                 || (silent.headless().isPresent() && stopped.isEmpty())
@@ -130,8 +137,8 @@ public final class SwarmPreflight {
                 .withHint(repair + ", or add -forget-unreachable to give up what cannot be reached."));
     }
 
-    private List<Diagnostic> unmanagedServices(EngineLook manager) throws RemoteException, InterruptedException {
-        List<String> unmanaged = manager.list(Route.to("/services")).stream()
+    private List<Diagnostic> unmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
+        List<String> unmanaged = manager.list(ApiPath.to("/services")).stream()
                 .filter(service -> !ServiceType.ours(window, service))
                 .map(service -> service.path("Spec").path("Name").asString("?"))
                 .toList();
@@ -143,25 +150,25 @@ public final class SwarmPreflight {
                         .withHint("Remove them first with docker service rm."));
     }
 
-    private List<Diagnostic> lostTasks(EngineLook manager, Collection<Address> drained)
+    private List<Diagnostic> lostTasks(EngineReader manager, Collection<Address> drained)
             throws RemoteException, InterruptedException {
         // The only node is never drained.
         if (window.outputs("node").size() == 1) {
             return List.of();
         }
         Set<String> removed = steps(RemoveService.class).stream()
-                .map(step -> Names.docker(step.address()))
+                .map(step -> ObjectNames.docker(step.address()))
                 .collect(Collectors.toSet());
         List<Diagnostic> found = new ArrayList<>();
-        for (Standing service : Standing.of(manager, window)) {
+        for (ReplicaStatus service : ReplicaStatus.of(manager, window)) {
             for (Address node : removed.contains(service.name()) ? List.<Address>of() : drained) {
-                Memberships.recordedId(window, node).flatMap(service::lossOn).ifPresent(loss -> {
+                NodeDocument.recordedId(window, node).flatMap(service::lossOn).ifPresent(loss -> {
                     Diagnostic error =
                             Diagnostic.error("Draining " + node.label() + " would stop tasks for good", loss + ".");
                     found.add(
                             change(node) instanceof Change.Delete
                                     ? error.asWarning()
-                                    : error.withHint(Clearance.LOSS_ADVICE + "."));
+                                    : error.withHint(TaskEvacuation.LOSS_ADVICE + "."));
                 });
             }
         }

@@ -1,9 +1,9 @@
 package io.skep.swarm.rules;
 
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
-import io.skep.swarm.cluster.Cluster;
+import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,7 @@ record Canaries(List<String> names) {
     }
 
     /** An error for each name that matches no node of the swarm, or more than one. */
-    List<Diagnostic> problems(Planned planned) {
+    List<Diagnostic> problems(PlanContext planned) {
         String place = planned.place(Cluster.ADDRESS)
                 .map(written -> " (" + written + ")")
                 .orElse("");

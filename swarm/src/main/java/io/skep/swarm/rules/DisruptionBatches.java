@@ -1,15 +1,15 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
-import io.skep.swarm.cluster.Upgrades;
-import io.skep.swarm.node.DrainNode;
-import io.skep.swarm.node.MakeWay;
-import io.skep.swarm.rules.Orders.Stretch;
+import io.skep.swarm.cluster.UpgradePolicy;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.rules.Ordering.Stretch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,8 @@ public final class DisruptionBatches implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
-        Upgrades upgrades = Upgrades.of(planned);
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+        UpgradePolicy upgrades = UpgradePolicy.of(planned);
         Disruptions disruptions = Disruptions.of(graph, planned);
         Map<Address, Stretch> left = new TreeMap<>(disruptions.temporary());
         List<List<Stretch>> batches = new ArrayList<>();
@@ -85,8 +85,8 @@ public final class DisruptionBatches implements OrderRule {
                 .toList();
         for (Stretch drained : batch) {
             graph.steps(drained.first().step().address()).stream()
-                    .filter(step -> step.step() instanceof MakeWay || step.step() instanceof DrainNode)
-                    .forEach(drain -> notes.forEach(note -> Orders.order(graph, note, drain)));
+                    .filter(step -> step.step() instanceof DrainForUpgrade || step.step() instanceof DrainNode)
+                    .forEach(drain -> notes.forEach(note -> Ordering.order(graph, note, drain)));
         }
     }
 }

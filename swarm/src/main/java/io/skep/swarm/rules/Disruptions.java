@@ -1,17 +1,17 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.node.CheckUpgraded;
-import io.skep.swarm.node.DemoteNode;
-import io.skep.swarm.node.MakeWay;
-import io.skep.swarm.rules.Orders.Stretch;
+import io.skep.swarm.node.drain.CheckUpgraded;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.rules.Ordering.Stretch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,26 +33,26 @@ record Disruptions(
         List<Stretch> undrained,
         List<Stretch> removals) {
 
-    static Disruptions of(StepGraph graph, Planned planned) {
+    static Disruptions of(StepGraph graph, PlanContext planned) {
         Disruptions found = new Disruptions(new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
-        Set<Address> checked = Orders.having(graph, CheckUpgraded.class);
+        Set<Address> checked = Ordering.having(graph, CheckUpgraded.class);
         List<Address> joining = new ArrayList<>();
         boolean replaces = false;
         for (Address node : planned.wanted("node")) {
             List<Node> steps = graph.steps(node);
             if (checked.contains(node)) {
-                found.add(node, untilChecked(steps), steps.stream().anyMatch(step -> step.step() instanceof MakeWay));
+                found.add(node, untilChecked(steps), steps.stream().anyMatch(step -> step.step() instanceof DrainForUpgrade));
             } else if (planned.change(node) instanceof Change.Replace replace && !replace.createFirst()) {
                 found.add(node, whole(steps), inService(planned, node));
                 replaces = true;
             } else if (planned.change(node) instanceof Change.Create) {
                 joining.add(node);
-            } else if (!isManager(planned, node) && Orders.goesUnwatched(graph, planned, node)) {
+            } else if (!isManager(planned, node) && Ordering.goesUnwatched(graph, planned, node)) {
                 found.addUndrained(graph, node);
             }
         }
-        Set<Address> managers = Orders.having(graph, DemoteNode.class);
-        found.removals.addAll(Orders.removals(
+        Set<Address> managers = Ordering.having(graph, DemoteNode.class);
+        found.removals.addAll(Ordering.removals(
                 graph,
                 node -> planned.change(node) instanceof Change.Delete
                         && !managers.contains(node)
@@ -66,7 +66,7 @@ record Disruptions(
         return found;
     }
 
-    static boolean isManager(Planned planned, Address node) {
+    static boolean isManager(PlanContext planned, Address node) {
         return Values.textOf(planned.spec(node).orElse(Entries.NONE), "role")
                 .filter("manager"::equals)
                 .isPresent();
@@ -89,13 +89,13 @@ record Disruptions(
         }
     }
 
-    private static boolean inService(Planned planned, Address node) {
-        return planned.seen(node) instanceof Seen.Present present
+    private static boolean inService(PlanContext planned, Address node) {
+        return planned.seen(node) instanceof Observed.Present present
                 && Values.boolOf(present.values(), "joined").orElse(true)
                 && !(planned.change(node.as("host")) instanceof Change.Create);
     }
 
-    private static boolean startedEarlier(Planned planned, Address host) {
+    private static boolean startedEarlier(PlanContext planned, Address host) {
         return !(planned.change(host) instanceof Change.Create) || planned.begun(host);
     }
 

@@ -1,12 +1,12 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import io.skep.swarm.cluster.InitSwarm;
-import io.skep.swarm.node.UnlockNode;
+import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public final class EngineBeforeSwarm implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         for (StepGraph.Node node : graph.steps()) {
             if (node.step() instanceof InitSwarm init) {
                 afterEngine(graph, init.host(), node);
@@ -35,7 +35,7 @@ public final class EngineBeforeSwarm implements OrderRule {
 
     private static void afterEngine(StepGraph graph, Address host, StepGraph.Node later) {
         for (String kind : List.of("host", "engine")) {
-            graph.steps(host.as(kind)).forEach(earlier -> Orders.order(graph, earlier, later));
+            graph.steps(host.as(kind)).forEach(earlier -> Ordering.order(graph, earlier, later));
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Severity;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.node.DemoteNode;
-import io.skep.swarm.node.UnlockNode;
-import io.skep.swarm.rules.Orders.Stretch;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.rules.Ordering.Stretch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -26,13 +26,13 @@ public final class KeepQuorum implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
-        Set<Address> coming = Orders.coming(graph);
-        Set<Address> going = Orders.having(graph, DemoteNode.class);
-        Set<Address> there = Majority.seen(graph, planned).answering();
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+        Set<Address> coming = Ordering.coming(graph);
+        Set<Address> going = Ordering.having(graph, DemoteNode.class);
+        Set<Address> there = PlannedQuorum.seen(graph, planned).answering();
         // Who is a manager already, though that is not recorded, comes last: its engine may have to wait for the
         // others.
-        List<Stretch> additions = Orders.additions(graph, coming::contains).stream()
+        List<Stretch> additions = Ordering.additions(graph, coming::contains).stream()
                 .sorted((one, other) -> Boolean.compare(
                         there.contains(one.first().step().address()),
                         there.contains(other.first().step().address())))
@@ -42,23 +42,23 @@ public final class KeepQuorum implements OrderRule {
                 .toList();
         // One that does not answer counts against the majority while it is there; the sort keeps the order of the
         // others.
-        List<Stretch> removals = Orders.removals(graph, going::contains).stream()
+        List<Stretch> removals = Ordering.removals(graph, going::contains).stream()
                 .sorted((one, other) -> Boolean.compare(
-                        Majority.answers(planned, one.first().step().address()),
-                        Majority.answers(planned, other.first().step().address())))
+                        PlannedQuorum.answers(planned, one.first().step().address()),
+                        PlannedQuorum.answers(planned, other.first().step().address())))
                 .toList();
-        Orders.chain(graph, removals);
-        Orders.chain(graph, additions);
-        Orders.order(graph, additions, removals);
+        Ordering.chain(graph, removals);
+        Ordering.chain(graph, additions);
+        Ordering.order(graph, additions, removals);
         // A manager that is locked now counts for the majority again once it is unlocked.
-        Orders.order(
+        Ordering.order(
                 graph,
-                Orders.stretches(graph, "node", step -> step instanceof UnlockNode && !there.contains(step.address())),
+                Ordering.stretches(graph, "node", step -> step instanceof UnlockNode && !there.contains(step.address())),
                 removals);
         return judged(planned);
     }
 
-    private static List<Diagnostic> judged(Planned planned) {
+    private static List<Diagnostic> judged(PlanContext planned) {
         List<Diagnostic> found = new ArrayList<>();
         long managers = managers(planned);
         boolean needed = !planned.wanted("node").isEmpty()
@@ -84,7 +84,7 @@ public final class KeepQuorum implements OrderRule {
         return found;
     }
 
-    private static long managers(Planned planned) {
+    private static long managers(PlanContext planned) {
         return planned.wanted("node").stream()
                 .filter(node -> planned.spec(node)
                         .flatMap(spec -> Values.textOf(spec, "role"))

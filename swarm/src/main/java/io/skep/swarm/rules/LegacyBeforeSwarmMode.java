@@ -1,20 +1,20 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.InitSwarm;
+import io.skep.swarm.legacy.LegacyRole;
 import io.skep.swarm.legacy.LegacyType;
-import io.skep.swarm.legacy.Part;
 import io.skep.swarm.legacy.RemoveLegacyContainer;
-import io.skep.swarm.node.JoinNode;
+import io.skep.swarm.node.membership.JoinNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,22 +35,22 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
-        List<Node> managers = removals(graph, Part.MANAGER);
-        List<Node> agents = removals(graph, Part.AGENT);
-        managers.forEach(manager -> agents.forEach(agent -> Orders.order(graph, manager, agent)));
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+        List<Node> managers = removals(graph, LegacyRole.MANAGER);
+        List<Node> agents = removals(graph, LegacyRole.AGENT);
+        managers.forEach(manager -> agents.forEach(agent -> Ordering.order(graph, manager, agent)));
         List<Node> removals = new ArrayList<>(managers);
         removals.addAll(agents);
         for (Node removal : removals) {
             Address host = removal.step().address().as("host");
-            graph.steps(host.as("engine")).forEach(later -> Orders.order(graph, removal, later));
+            graph.steps(host.as("engine")).forEach(later -> Ordering.order(graph, removal, later));
             for (Node later : graph.steps()) {
                 boolean begins =
                         (later.step() instanceof InitSwarm init && init.host().equals(host))
                                 || (later.step() instanceof JoinNode join
                                         && join.address().as("host").equals(host));
                 if (begins) {
-                    Orders.order(graph, removal, later);
+                    Ordering.order(graph, removal, later);
                 }
             }
         }
@@ -60,7 +60,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     }
 
     /** Hosts that come into a legacy swarm though nothing says that their engines are to be reached from outside. */
-    private static List<Diagnostic> unheard(Planned planned) {
+    private static List<Diagnostic> unheard(PlanContext planned) {
         List<Diagnostic> found = new ArrayList<>();
         for (Address legacy : planned.wanted(LegacyType.KIND)) {
             boolean tls = planned.spec(legacy)
@@ -86,13 +86,13 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         return found;
     }
 
-    private static List<Node> removals(StepGraph graph, Part part) {
+    private static List<Node> removals(StepGraph graph, LegacyRole part) {
         return graph.steps().stream()
                 .filter(node -> node.step() instanceof RemoveLegacyContainer removal && removal.kind() == part)
                 .toList();
     }
 
-    private static List<Diagnostic> stores(Planned planned) {
+    private static List<Diagnostic> stores(PlanContext planned) {
         List<Diagnostic> found = new ArrayList<>();
         for (Address node : planned.wanted("node")) {
             Address engine = node.as("engine");
@@ -112,7 +112,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
     }
 
     /** Whether the plan takes the store out of the engine's settings. */
-    private static boolean goes(Planned planned, Address engine) {
+    private static boolean goes(PlanContext planned, Address engine) {
         return switch (planned.change(engine)) {
             case Change.Update update ->
                 update.differences().stream().anyMatch(each -> each.path().contains("cluster-store"));
@@ -121,8 +121,8 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         };
     }
 
-    private static Optional<String> store(Planned planned, Address node) {
-        return planned.seen(node.as(LegacyType.KIND)) instanceof Seen.Present(Entries _, Entries outputs)
+    private static Optional<String> store(PlanContext planned, Address node) {
+        return planned.seen(node.as(LegacyType.KIND)) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Values.textOf(outputs, "cluster_store").filter(store -> !store.isEmpty())
                 : Optional.empty();
     }

@@ -1,21 +1,21 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Autolock;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.node.CheckUnlockKey;
-import io.skep.swarm.node.CheckUpgraded;
-import io.skep.swarm.node.DemoteNode;
-import io.skep.swarm.node.NoteServices;
-import io.skep.swarm.node.UnlockNode;
-import io.skep.swarm.rules.Orders.Stretch;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.drain.CheckUpgraded;
+import io.skep.swarm.node.drain.SnapshotServices;
+import io.skep.swarm.node.membership.CheckUnlockKey;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.UnlockNode;
+import io.skep.swarm.rules.Ordering.Stretch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         List<Stretch> engines = graph.steps().stream()
                 .map(step -> step.step().address().as("node"))
                 .distinct()
@@ -48,15 +48,15 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .map(steps -> whole(graph, steps))
                 .sorted((one, other) -> Boolean.compare(beganSwarm(planned, one), beganSwarm(planned, other)))
                 .toList();
-        Set<Address> going = Orders.having(graph, DemoteNode.class);
-        Majority now = Majority.seen(graph, planned);
+        Set<Address> going = Ordering.having(graph, DemoteNode.class);
+        PlannedQuorum now = PlannedQuorum.seen(graph, planned);
         unlockFirst(graph, now, engines);
         // One that an earlier run made a manager, and could not record, is missed when it restarts like any other.
-        Set<Address> coming = new TreeSet<>(Orders.coming(graph));
+        Set<Address> coming = new TreeSet<>(Ordering.coming(graph));
         coming.removeAll(now.answering());
         // One that goes and comes again is counted as one that comes.
-        Set<Address> again = Orders.coming(graph);
-        List<Stretch> removals = Orders.removals(graph, node -> going.contains(node) && !again.contains(node));
+        Set<Address> again = Ordering.coming(graph);
+        List<Stretch> removals = Ordering.removals(graph, node -> going.contains(node) && !again.contains(node));
         // Nobody comes to a swarm that is not recorded before its managers have their engines.
         boolean wait = !coming.isEmpty()
                 && !(planned.change(Cluster.ADDRESS) instanceof Change.Create)
@@ -68,19 +68,19 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .toList();
         List<Stretch> later =
                 engines.stream().filter(engine -> !first.contains(engine)).toList();
-        Orders.chain(graph, later);
+        Ordering.chain(graph, later);
         if (wait) {
-            Orders.order(graph, first, Orders.additions(graph, coming::contains));
-            Orders.order(graph, Orders.additions(graph, coming::contains), later);
+            Ordering.order(graph, first, Ordering.additions(graph, coming::contains));
+            Ordering.order(graph, Ordering.additions(graph, coming::contains), later);
         }
-        Majority then = wait ? now.with(coming) : now;
+        PlannedQuorum then = wait ? now.with(coming) : now;
         boolean afterwards =
                 later.stream().anyMatch(engine -> missed(during(graph, then, removals, engine), node(engine)));
         if (afterwards) {
-            Orders.order(graph, removals, later);
+            Ordering.order(graph, removals, later);
         }
-        Orders.order(graph, later, Orders.additions(graph, node -> !wait || !coming.contains(node)));
-        Orders.order(graph, later, Orders.removals(graph, going::contains));
+        Ordering.order(graph, later, Ordering.additions(graph, node -> !wait || !coming.contains(node)));
+        Ordering.order(graph, later, Ordering.removals(graph, going::contains));
         List<Diagnostic> said = new ArrayList<>(unwatched(graph, planned, engines));
         later.forEach(engine -> judged(planned, during(graph, then, removals, engine), node(engine))
                 .ifPresent(said::add));
@@ -91,7 +91,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** Nodes return after a swarm is recorded, and that is done after the engines of its managers. */
-    private static Optional<Diagnostic> unrecorded(Majority now, List<Stretch> engines) {
+    private static Optional<Diagnostic> unrecorded(PlannedQuorum now, List<Stretch> engines) {
         long missed = engines.stream()
                 .filter(engine -> now.managers().contains(node(engine)))
                 .count();
@@ -103,7 +103,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** The steps that may take the engine of this manager away. */
-    private static List<Node> changes(StepGraph graph, Planned planned, Address node) {
+    private static List<Node> changes(StepGraph graph, PlanContext planned, Address node) {
         return Stream.of("host", "engine")
                 .map(node::as)
                 .filter(changed -> managersChange(graph, planned, changed))
@@ -112,13 +112,13 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** A host that starts again has been reached long before its engine is a manager again, and only the acts of its node wait for that. */
-    private static List<Diagnostic> unwatched(StepGraph graph, Planned planned, List<Stretch> engines) {
+    private static List<Diagnostic> unwatched(StepGraph graph, PlanContext planned, List<Stretch> engines) {
         List<Address> nodes =
                 engines.stream().map(OneManagerEngineAtATime::node).toList();
         String hosts = nodes.stream()
-                .filter(node -> Orders.goesUnwatched(graph, planned, node))
+                .filter(node -> Ordering.goesUnwatched(graph, planned, node))
                 .map(node -> node.as("host"))
-                .filter(host -> Orders.startsAgain(graph, planned, host))
+                .filter(host -> Ordering.startsAgain(graph, planned, host))
                 .map(Address::toString)
                 .collect(Collectors.joining(", "));
         if (hosts.isEmpty() || nodes.size() == 1) {
@@ -133,18 +133,18 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** A manager that an earlier run left locked is missed until it is unlocked. */
-    private static void unlockFirst(StepGraph graph, Majority now, List<Stretch> engines) {
-        List<Stretch> locked = Orders.stretches(
+    private static void unlockFirst(StepGraph graph, PlannedQuorum now, List<Stretch> engines) {
+        List<Stretch> locked = Ordering.stretches(
                 graph,
                 "node",
                 step -> step instanceof UnlockNode
                         && now.managers().contains(step.address())
                         && !now.answering().contains(step.address()));
-        Orders.order(graph, locked, engines);
+        Ordering.order(graph, locked, engines);
     }
 
     /** The managers while an engine is changed: some have gone by then, and some are unlocked. */
-    private static Majority during(StepGraph graph, Majority majority, List<Stretch> removals, Stretch engine) {
+    private static PlannedQuorum during(StepGraph graph, PlannedQuorum majority, List<Stretch> removals, Stretch engine) {
         TreeSet<Address> gone = new TreeSet<>();
         removals.stream()
                 .filter(removal -> graph.comesAfter(engine.first(), removal.last()))
@@ -159,7 +159,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     private static Stretch whole(StepGraph graph, List<Node> engine) {
         List<Node> node = graph.steps(engine.getFirst().step().address().as("node"));
         Node first = node.stream()
-                .filter(step -> step.step() instanceof NoteServices || step.step() instanceof CheckUnlockKey)
+                .filter(step -> step.step() instanceof SnapshotServices || step.step() instanceof CheckUnlockKey)
                 .findFirst()
                 .orElse(engine.getFirst());
         Node last = engine.getLast();
@@ -170,7 +170,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /** The manager that a swarm began on leads it mostly: it comes last, so that the others choose a leader once. */
-    private static boolean beganSwarm(Planned planned, Stretch engine) {
+    private static boolean beganSwarm(PlanContext planned, Stretch engine) {
         return Cluster.begunOn(planned).equals(Optional.of(node(engine).as("host")));
     }
 
@@ -178,12 +178,12 @@ public final class OneManagerEngineAtATime implements OrderRule {
         return engine.first().step().address().as("node");
     }
 
-    private static boolean missed(Majority majority, Address node) {
+    private static boolean missed(PlannedQuorum majority, Address node) {
         return majority.managers().contains(node) && !majority.spares(node);
     }
 
     /** Whether the managers keep a majority while the engine of one of them restarts. */
-    private static Optional<Diagnostic> judged(Planned planned, Majority majority, Address node) {
+    private static Optional<Diagnostic> judged(PlanContext planned, PlannedQuorum majority, Address node) {
         if (!missed(majority, node)) {
             return Optional.empty();
         }
@@ -198,7 +198,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
                                 .withHint("Bring the other managers back, or add one, first."));
     }
 
-    private static Diagnostic alone(Planned planned, Address node) {
+    private static Diagnostic alone(PlanContext planned, Address node) {
         return Diagnostic.warning(
                         "The only manager's engine may restart",
                         "While the engine of " + node.label() + " restarts nobody manages the swarm.")
@@ -209,18 +209,18 @@ public final class OneManagerEngineAtATime implements OrderRule {
                                 : "Three managers would go on.");
     }
 
-    private static boolean isManager(Planned planned, Address node) {
+    private static boolean isManager(PlanContext planned, Address node) {
         return planned.spec(node)
                 .flatMap(spec -> Values.textOf(spec, "role"))
                 .filter("manager"::equals)
                 .isPresent();
     }
 
-    private static boolean managersChange(StepGraph graph, Planned planned, Address changed) {
+    private static boolean managersChange(StepGraph graph, PlanContext planned, Address changed) {
         // One whose node is made anew has left the managers by then.
         return !(planned.change(changed.as("node")) instanceof Change.Replace)
                 && (changed.kind().equals("host")
-                        ? Orders.startsAgain(graph, planned, changed)
+                        ? Ordering.startsAgain(graph, planned, changed)
                         : mayRestart(planned.change(changed)));
     }
 

@@ -1,12 +1,12 @@
 package io.skep.swarm.rules;
 
+import io.skep.plans.core.model.PlanContext;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.service.Placing;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.service.placement.Placement;
 import java.util.Collection;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,18 +16,18 @@ final class PlannedNodes {
     private PlannedNodes() {}
 
     /** Those of the nodes that the constraints may allow. */
-    static List<Address> allowed(Planned planned, Placing placing, Collection<Address> nodes) {
+    static List<Address> allowed(PlanContext planned, Placement placing, Collection<Address> nodes) {
         return nodes.stream()
                 .filter(node -> placing.mayAllow(document(planned, node)))
                 .toList();
     }
 
     /** What a plan knows of a node, in the form of the Engine API. Observed values come first, then those of the topology. */
-    private static ObjectNode document(Planned planned, Address node) {
+    private static ObjectNode document(PlanContext planned, Address node) {
         Entries settings = settings(planned, node);
-        Entries outputs = planned.seen(node) instanceof Seen.Present present ? present.outputs() : Entries.NONE;
+        Entries outputs = planned.seen(node) instanceof Observed.Present present ? present.outputs() : Entries.NONE;
         ObjectNode document =
-                Json.object().put("ID", Values.textOf(outputs, "node_id").orElse(""));
+                EngineJson.object().put("ID", Values.textOf(outputs, "node_id").orElse(""));
         document.putObject("Status")
                 .put("Addr", Values.textOf(outputs, "address").orElse(""));
         ObjectNode spec = document.putObject("Spec")
@@ -40,8 +40,8 @@ final class PlannedNodes {
         return document;
     }
 
-    private static Entries settings(Planned planned, Address address) {
-        return planned.seen(address) instanceof Seen.Present present
+    private static Entries settings(PlanContext planned, Address address) {
+        return planned.seen(address) instanceof Observed.Present present
                 ? present.values()
                 : planned.spec(address).orElse(Entries.NONE);
     }

@@ -1,14 +1,14 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.service.Placing;
+import io.skep.swarm.service.placement.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class StartFirstNeedsCapacity implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         List<Diagnostic> warnings = new ArrayList<>();
         for (Address service : planned.wanted("service")) {
             if (planned.change(service) instanceof Change.Update update && startsFirst(update)) {
@@ -42,7 +42,7 @@ public final class StartFirstNeedsCapacity implements OrderRule {
                         .anyMatch(difference -> WITHOUT_NEW_TASKS.stream().noneMatch(difference.path()::startsWith));
     }
 
-    private static Optional<Diagnostic> warning(Planned planned, Change.Update update) {
+    private static Optional<Diagnostic> warning(PlanContext planned, Change.Update update) {
         Entries spec = update.after();
         boolean hostPort = hostPorts(spec).stream().anyMatch(hostPorts(update.before())::contains);
         long perNode = hostPort ? 1 : Values.longOf(spec, "max_per_node").orElse(0L);
@@ -56,7 +56,7 @@ public final class StartFirstNeedsCapacity implements OrderRule {
                         .equals("active"))
                 .toList();
         long nodes = PlannedNodes.allowed(
-                        planned, new Placing(Values.textsOf(spec, "constraints"), List.of(), 0), active)
+                        planned, new Placement(Values.textsOf(spec, "constraints"), List.of(), 0), active)
                 .size();
         boolean global = Values.textOf(spec, "mode").filter("global"::equals).isPresent();
         long tasks = global ? nodes : Values.longOf(spec, "replicas").orElse(1L);

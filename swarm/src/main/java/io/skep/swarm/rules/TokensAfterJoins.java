@@ -1,12 +1,12 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
-import io.skep.swarm.node.JoinNode;
-import io.skep.swarm.node.RotateJoinTokens;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.RotateJoinTokens;
 import java.util.List;
 
 /** Join tokens are made anew once every node of the plan has joined with the old ones. */
@@ -18,12 +18,12 @@ public final class TokensAfterJoins implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
         for (Node rotation : graph.steps()) {
             if (rotation.step() instanceof RotateJoinTokens) {
                 for (Node join : graph.steps()) {
                     if (join.step() instanceof JoinNode) {
-                        Orders.order(graph, join, rotation);
+                        Ordering.order(graph, join, rotation);
                     }
                 }
             }

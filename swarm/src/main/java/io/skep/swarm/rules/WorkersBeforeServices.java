@@ -1,13 +1,13 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
-import io.skep.plans.plan.StepGraph.Node;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
-import io.skep.swarm.content.CreateContent;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.core.model.StepGraph.Node;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.swarm.network.CreateNetwork;
-import io.skep.swarm.rules.Orders.Stretch;
+import io.skep.swarm.rules.Ordering.Stretch;
+import io.skep.swarm.secret.CreateContent;
 import io.skep.swarm.service.CreateService;
 import io.skep.swarm.service.UpdateService;
 import java.util.List;
@@ -24,15 +24,15 @@ public final class WorkersBeforeServices implements OrderRule {
     }
 
     @Override
-    public List<Diagnostic> order(StepGraph graph, Planned planned) {
-        List<Stretch> nodes = Orders.additions(graph, _ -> true);
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+        List<Stretch> nodes = Ordering.additions(graph, _ -> true);
         for (Node node : graph.steps()) {
             boolean places = node.step() instanceof CreateService
                     || node.step() instanceof UpdateService
                     || node.step() instanceof CreateNetwork
                     || node.step() instanceof CreateContent;
             if (places) {
-                nodes.forEach(joined -> Orders.order(graph, joined.last(), node));
+                nodes.forEach(joined -> Ordering.order(graph, joined.last(), node));
             }
         }
         return List.of();

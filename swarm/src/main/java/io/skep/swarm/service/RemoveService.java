@@ -1,16 +1,17 @@
 package io.skep.swarm.service;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.Patience;
+import io.skep.swarm.service.spec.Services;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +30,7 @@ public record RemoveService(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove service " + Names.docker(address);
+        return "Remove service " + ObjectNames.docker(address);
     }
 
     @Override
@@ -38,7 +39,7 @@ public record RemoveService(Address address) implements Step {
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
             return Entries.NONE;
         }
@@ -47,15 +48,15 @@ public record RemoveService(Address address) implements Step {
             Patience.until(
                     world,
                     LIMIT,
-                    "Tasks of the removed service " + Names.docker(address) + " did not stop",
+                    "Tasks of the removed service " + ObjectNames.docker(address) + " did not stop",
                     () -> Managers.once(world, manager -> stopped(manager, id.get())));
         }
         return Entries.NONE;
     }
 
-    private Optional<String> remove(EngineApi manager, World world) throws RemoteException, InterruptedException {
-        Optional<ObjectNode> service = Services.find(manager, Names.docker(address))
-                .filter(found -> OwnLabels.foreign(
+    private Optional<String> remove(EngineApi manager, ApplyContext world) throws RemoteException, InterruptedException {
+        Optional<ObjectNode> service = Services.find(manager, ObjectNames.docker(address))
+                .filter(found -> OwnerLabels.foreign(
                                 found.path("Spec").path("Labels"),
                                 world.ownership(),
                                 world.outputs(address),
@@ -66,7 +67,7 @@ public record RemoveService(Address address) implements Step {
             return Optional.empty();
         }
         String id = service.get().path("ID").asString("");
-        manager.delete(Route.to("/services", id));
+        manager.delete(ApiPath.to("/services", id));
         return Optional.of(id);
     }
 

@@ -1,14 +1,18 @@
 package io.skep.swarm.service;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.placement.TaskSpread;
+import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.rollout.PausedUpdate;
+import io.skep.swarm.service.spec.Services;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -34,19 +38,19 @@ public record RespreadService(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Spread the tasks of service " + Names.docker(address);
+        return "Spread the tasks of service " + ObjectNames.docker(address);
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         String state = service(world).path("UpdateStatus").path("State").asString("");
         if (UNDERWAY.contains(state)) {
             new ConvergeService(address, spec).run(world);
         }
-        Spread now = spread(world);
+        TaskSpread now = spread(world);
         for (int round = 1; !now.even() && round <= ROUNDS; round++) {
             if (round > 1) {
-                world.say("service " + Names.docker(address) + " is still unevenly spread: once more");
+                world.say("service " + ObjectNames.docker(address) + " is still unevenly spread: once more");
             }
             force(world);
             new ConvergeService(address, spec).run(world);
@@ -55,31 +59,31 @@ public record RespreadService(Address address, Entries spec) implements Step {
         if (now.even()) {
             return Entries.NONE.with(SETTLED, Values.text(""));
         }
-        world.say("service " + Names.docker(address)
+        world.say("service " + ObjectNames.docker(address)
                 + " stays as the swarm places it; what it reserves or publishes may leave it no other place");
         return Entries.NONE.with(SETTLED, Values.text(now.fingerprint()));
     }
 
-    private ObjectNode service(World world) throws RemoteException, InterruptedException {
+    private ObjectNode service(ApplyContext world) throws RemoteException, InterruptedException {
         return Managers.act(
                 world,
-                manager -> Services.find(manager, Names.docker(address))
+                manager -> Services.find(manager, ObjectNames.docker(address))
                         .orElseThrow(() -> new RemoteException(
-                                "Service " + Names.docker(address) + " is not there any more", false)));
+                                "Service " + ObjectNames.docker(address) + " is not there any more", false)));
     }
 
-    private Spread spread(World world) throws RemoteException, InterruptedException {
+    private TaskSpread spread(ApplyContext world) throws RemoteException, InterruptedException {
         ObjectNode service = service(world);
         return Managers.act(
                 world,
-                manager -> Spread.of(service, manager.list(Route.to("/nodes")), manager.list(Route.to("/tasks"))));
+                manager -> TaskSpread.of(service, manager.list(ApiPath.to("/nodes")), manager.list(ApiPath.to("/tasks"))));
     }
 
-    private void force(World world) throws RemoteException, InterruptedException {
+    private void force(ApplyContext world) throws RemoteException, InterruptedException {
         String id = service(world).path("ID").asString("");
         Managers.act(
                 world,
                 manager ->
-                        manager.revise(Route.to("/services", id), Route.to("/services", id, "update"), Halted::forced));
+                        manager.revise(ApiPath.to("/services", id), ApiPath.to("/services", id, "update"), PausedUpdate::forced));
     }
 }

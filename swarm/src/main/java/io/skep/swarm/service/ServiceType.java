@@ -1,31 +1,39 @@
 package io.skep.swarm.service;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.PinnedSpec;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Owned;
-import io.skep.plans.resource.Pinned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.swarm.cluster.Adoption;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Marked;
 import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.engineapi.EngineLook;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.OwnedObjects;
 import io.skep.swarm.network.Networks;
+import io.skep.swarm.service.rollout.ConvergeService;
+import io.skep.swarm.service.spec.FileMapper;
+import io.skep.swarm.service.spec.NetworkMapper;
+import io.skep.swarm.service.spec.RemovedFields;
+import io.skep.swarm.service.spec.ServiceDocument;
+import io.skep.swarm.service.spec.ServiceReferences;
+import io.skep.swarm.service.spec.ServiceSchema;
+import io.skep.swarm.service.spec.Services;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,17 +50,17 @@ public final class ServiceType implements ResourceType {
     /** The block {@code service "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
-                new ServiceType(), ServiceType::references, ServiceCheck::check, ServiceDocument::settled);
+                new ServiceType(), ServiceType::references, ServiceValidator::check, ServiceDocument::settled);
     }
 
     /** The networks that a spec refers to. */
     public static List<Address> networks(Entries spec) {
-        return NetworkPart.needs(spec);
+        return NetworkMapper.needs(spec);
     }
 
     private static Collection<Address> references(Entries body) {
-        SortedSet<Address> needs = FilePart.needs(body);
-        needs.addAll(NetworkPart.needs(body));
+        SortedSet<Address> needs = FileMapper.needs(body);
+        needs.addAll(NetworkMapper.needs(body));
         return needs;
     }
 
@@ -72,13 +80,13 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         return Managers.look(window, manager -> look(manager, window, target));
     }
 
     /** Whether a service is ours: by its marks, or because it is recorded as taken up. */
-    public static boolean ours(Window window, ObjectNode service) {
-        return OwnLabels.ours(
+    public static boolean ours(ReadContext window, ObjectNode service) {
+        return OwnerLabels.ours(
                 service.path("Spec").path("Labels"),
                 window,
                 "service",
@@ -86,39 +94,39 @@ public final class ServiceType implements ResourceType {
                 service.path("ID").asString(""));
     }
 
-    private static Seen look(EngineLook manager, Window window, Target target)
+    private static Observed look(EngineReader manager, ReadContext window, RefreshTarget target)
             throws RemoteException, InterruptedException {
-        String name = Names.docker(target.address());
+        String name = ObjectNames.docker(target.address());
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
-            return new Seen.Absent();
+            return new Observed.Absent();
         }
-        Optional<String> foreign = OwnLabels.foreign(
+        Optional<String> foreign = OwnerLabels.foreign(
                 service.get().path("Spec").path("Labels"),
                 window.ownership(),
                 target.outputs(),
                 ID,
                 service.get().path("ID").asString(""));
         return foreign.isPresent()
-                ? new Seen.Foreign("a service " + name + " is there: " + foreign.get())
-                : new Seen.Present(
+                ? new Observed.Foreign("a service " + name + " is there: " + foreign.get())
+                : new Observed.Present(
                         ServiceDocument.seen(
                                 service.get(),
                                 target.spec(),
                                 Networks.called(
                                         manager,
                                         window,
-                                        NetworkPart.references(target.spec()),
-                                        NetworkPart.ids(service.get())),
-                                References.byId(window, target.spec())),
-                        OwnLabels.kept(
+                                        NetworkMapper.references(target.spec()),
+                                        NetworkMapper.ids(service.get())),
+                                ServiceReferences.byId(window, target.spec())),
+                        OwnerLabels.kept(
                                 target.outputs(),
                                 outputs(service.get().path("ID").asString(""), name)));
     }
 
     @Override
-    public Pinned pinned(Window window, Resource wanted, Target target, Seen seen) throws InterruptedException {
-        return new Pinning(window, wanted, target).pinned(seen);
+    public PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
+        return new ImagePinner(window, wanted, target).pinned(seen);
     }
 
     static Entries outputs(String id, String name) {
@@ -142,8 +150,8 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public Optional<Seen> adopt(Window window, Target target, String id) throws InterruptedException {
-        return Optional.of(Adoption.of(
+    public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
+        return Optional.of(AdoptionCheck.of(
                 this,
                 window,
                 target,
@@ -155,15 +163,15 @@ public final class ServiceType implements ResourceType {
 
     @Override
     public Optional<String> bound(Address from, Address to, Entries spec) {
-        return Adoption.bound(from, to);
+        return AdoptionCheck.bound(from, to);
     }
 
     @Override
-    public List<Owned> ours(Window window) throws RemoteException, InterruptedException {
-        return Marked.in(
+    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
+        return OwnedObjects.in(
                 window,
-                Route.to("/services"),
-                service -> OwnLabels.owned(
+                ApiPath.to("/services"),
+                service -> OwnerLabels.owned(
                         service.path("Spec").path("Labels"),
                         window.ownership(),
                         kind(),
@@ -173,13 +181,13 @@ public final class ServiceType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 List.of(new CreateService(address, after), new ConvergeService(address, after));
             case Change.Update(Address address, Entries _, Entries after, var differences) ->
                 List.of(
-                        new UpdateService(address, after, Dropped.of(differences)),
+                        new UpdateService(address, after, RemovedFields.of(differences)),
                         new ConvergeService(address, after));
             case Change.Replace replace ->
                 List.of(

@@ -1,16 +1,23 @@
 package io.skep.swarm.service;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.Since;
+import io.skep.swarm.document.ApiVersionCheck;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.rollout.PausedUpdate;
+import io.skep.swarm.service.rollout.ServiceRequestOptions;
+import io.skep.swarm.service.spec.RemovedFields;
+import io.skep.swarm.service.spec.ServiceDocument;
+import io.skep.swarm.service.spec.ServiceReferences;
+import io.skep.swarm.service.spec.ServiceSchema;
+import io.skep.swarm.service.spec.Services;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,24 +35,24 @@ public record UpdateService(Address address, Entries spec, Entries dropped) impl
 
     @Override
     public String title() {
-        return "Update service " + Names.docker(address);
+        return "Update service " + ObjectNames.docker(address);
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         Entries wanted = world.resolve(spec);
         return Managers.act(world, manager -> update(manager, world, address, wanted, dropped));
     }
 
-    static Entries update(EngineApi manager, World world, Address address, Entries wanted, Entries dropped)
+    static Entries update(EngineApi manager, ApplyContext world, Address address, Entries wanted, Entries dropped)
             throws RemoteException, InterruptedException {
-        String name = Names.docker(address);
+        String name = ObjectNames.docker(address);
         ObjectNode service = Services.find(manager, name)
                 .orElseThrow(() -> new RemoteException("Service " + name + " is not there any more", false));
-        Since.check(manager, address, ServiceSchema.SCHEMA, wanted);
-        References references = References.of(manager, world, wanted);
+        ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, wanted);
+        ServiceReferences references = ServiceReferences.of(manager, world, wanted);
         String id = service.path("ID").asString("");
-        Sending sending = Sending.of(
+        ServiceRequestOptions sending = ServiceRequestOptions.of(
                 manager,
                 world,
                 wanted,
@@ -55,20 +62,20 @@ public record UpdateService(Address address, Entries spec, Entries dropped) impl
                         .path("Image")
                         .asString(""));
         manager.revise(
-                Route.to("/services", id),
-                Route.to("/services", id, "update"),
+                ApiPath.to("/services", id),
+                ApiPath.to("/services", id, "update"),
                 (current, spec) -> {
-                    Dropped.from(spec, dropped);
+                    RemovedFields.from(spec, dropped);
                     ServiceDocument.patch(spec, address, sending.spec(), references, world.ownership());
                     return retried(current, spec);
                 },
-                Halted::halted,
+                PausedUpdate::halted,
                 sending.auth());
         return ServiceType.outputs(id, name);
     }
 
     /** Tasks that an update gave up on are only tried again when their template changes. */
     private static ObjectNode retried(ObjectNode service, ObjectNode spec) {
-        return Halted.halfway(service) && Json.same(spec, service.path("Spec")) ? Halted.forced(spec) : spec;
+        return PausedUpdate.halfway(service) && EngineJson.same(spec, service.path("Spec")) ? PausedUpdate.forced(spec) : spec;
     }
 }

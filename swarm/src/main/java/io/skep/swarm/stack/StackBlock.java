@@ -1,18 +1,31 @@
 package io.skep.swarm.stack;
 
-import io.skep.plans.resource.Resource;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
-import io.skep.plans.text.Range;
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.BlockType;
-import io.skep.plans.topology.Item;
-import io.skep.swarm.stack.Yaml.Mapping;
+import io.skep.swarm.compose.ComposeFiles;
+import io.skep.swarm.compose.ComposeReader;
+import io.skep.swarm.compose.ComposeSchema;
+import io.skep.swarm.compose.ComposeValues;
+import io.skep.swarm.compose.ComposeVariables;
+import io.skep.swarm.compose.DeployDifferences;
+import io.skep.swarm.compose.FilePaths;
+import io.skep.swarm.compose.Profiles;
+import io.skep.swarm.compose.StackNames;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.stack.convert.PortsConverter;
+import io.skep.swarm.stack.convert.StackConverter;
+import io.skep.swarm.stack.convert.StackModel;
+import io.skep.swarm.stack.convert.UnsupportedKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,9 +79,9 @@ public final class StackBlock implements BlockType {
     }
 
     @Override
-    public List<Resource> resources(Item item) {
+    public List<Resource> resources(EvaluatedBlock item) {
         Entries body = item.body();
-        Range asked = item.written().getOrDefault("compose", item.place());
+        SourceRange asked = item.written().getOrDefault("compose", item.place());
         List<String> paths = paths(body.get("compose"));
         if (paths.isEmpty()) {
             item.problems()
@@ -76,7 +89,7 @@ public final class StackBlock implements BlockType {
             return List.of();
         }
         Entries environment = Values.entriesOf(body, "environment");
-        if (environment.entries().values().stream().anyMatch(Opaque::hasLater)) {
+        if (environment.entries().values().stream().anyMatch(OpaqueValues::hasLater)) {
             item.problems()
                     .error(
                             "Known too late",
@@ -85,9 +98,9 @@ public final class StackBlock implements BlockType {
                             item.written().getOrDefault("environment", item.place()));
             return List.of();
         }
-        Reading reading = new Reading(item.beside(), item.problems(), new DeployDifferences(paths, item.problems()));
-        Variables variables = reading.withDotEnv(
-                new Variables(environment, item.beside().environment(), Map.of()),
+        ComposeReader reading = new ComposeReader(item.beside(), item.problems(), new DeployDifferences(paths, item.problems()));
+        ComposeVariables variables = reading.withDotEnv(
+                new ComposeVariables(environment, item.beside().environment(), Map.of()),
                 FilePaths.folder(paths.getFirst()),
                 asked);
         Mapping files = new ComposeValues(item.problems(), reading.differences())
@@ -101,17 +114,17 @@ public final class StackBlock implements BlockType {
                             "The stack has no \"services\". Restore the file, or write \"services: {}\" to remove all services.",
                             files.range());
         }
-        if (item.problems().hasErrors() || !PortsLowering.isWithinLimit(files, item.problems())) {
+        if (item.problems().hasErrors() || !PortsConverter.isWithinLimit(files, item.problems())) {
             return List.of();
         }
-        LeftOut leftOut = new LeftOut(Values.boolOf(body, "strict").orElse(false), item.problems());
+        UnsupportedKeys leftOut = new UnsupportedKeys(Values.boolOf(body, "strict").orElse(false), item.problems());
         StackModel stack = new StackModel(
                 Profiles.of(files, Values.textsOf(body, "profiles")),
                 new StackNames(item.address()),
                 variables,
                 reading,
                 leftOut);
-        return new Lowering(stack, item).resources(wait(body));
+        return new StackConverter(stack, item).resources(wait(body));
     }
 
     private static Optional<String> wait(Entries body) {

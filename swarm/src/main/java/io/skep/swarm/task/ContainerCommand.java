@@ -1,11 +1,11 @@
 package io.skep.swarm.task;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Frames;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.PrintedLines;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.engineapi.LineAssembler;
+import io.skep.swarm.engineapi.MultiplexedStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -27,22 +27,22 @@ public record ContainerCommand(String container, List<String> words) {
     }
 
     /** Runs it on the engine that has the container, telling each line as it comes; gives its exit status. */
-    public int run(EngineApi engine, BiConsumer<Frames.Channel, String> lines)
+    public int run(EngineApi engine, BiConsumer<MultiplexedStream.Channel, String> lines)
             throws RemoteException, InterruptedException {
-        ObjectNode asked = Json.object().put("AttachStdout", true).put("AttachStderr", true);
+        ObjectNode asked = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
         ArrayNode command = asked.putArray("Cmd");
         words.forEach(command::add);
-        String id = engine.post(Route.to("/containers", container, "exec"), asked)
+        String id = engine.post(ApiPath.to("/containers", container, "exec"), asked)
                 .path("Id")
                 .asString("");
-        PrintedLines printed = new PrintedLines(lines);
+        LineAssembler printed = new LineAssembler(lines);
         try {
-            ObjectNode start = Json.object().put("Detach", false).put("Tty", false);
-            engine.post(Route.to("/exec", id, "start"), start, LIMIT, printed);
+            ObjectNode start = EngineJson.object().put("Detach", false).put("Tty", false);
+            engine.post(ApiPath.to("/exec", id, "start"), start, LIMIT, printed);
         } finally {
             printed.end();
         }
-        ObjectNode ended = engine.object(Route.to("/exec", id, "json"));
+        ObjectNode ended = engine.object(ApiPath.to("/exec", id, "json"));
         if (ended.path("Running").asBoolean(false)) {
             throw RemoteException.stillOpen(engine.host() + ": the command still runs, but tells nothing more");
         }

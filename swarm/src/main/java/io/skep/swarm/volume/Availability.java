@@ -1,10 +1,10 @@
 package io.skep.swarm.volume;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,9 +27,9 @@ final class Availability {
             if (cluster.path("Spec").path("Availability").asString("active").equals(availability)) {
                 return true;
             }
-            ObjectNode body = Json.object();
+            ObjectNode body = EngineJson.object();
             body.set("Spec", ((ObjectNode) cluster.path("Spec").deepCopy()).put("Availability", availability));
-            Route route = Volumes.one(volume.get())
+            ApiPath route = Volumes.one(volume.get())
                     .with("version", cluster.path("Version").path("Index").asString("0"));
             try {
                 manager.put(route, body);

@@ -1,17 +1,17 @@
 package io.skep.swarm.volume;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Words;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -28,15 +28,15 @@ public record RemoveVolume(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove volume " + Names.docker(address);
+        return "Remove volume " + ObjectNames.docker(address);
     }
 
     @Override
-    public Entries run(World world) throws RemoteException, InterruptedException {
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
             return Entries.NONE;
         }
-        String name = Names.docker(address);
+        String name = ObjectNames.docker(address);
         return Patience.until(
                 world,
                 LIMIT,
@@ -44,10 +44,10 @@ public record RemoveVolume(Address address) implements Step {
                 () -> Managers.once(world, manager -> remove(manager, world, name)));
     }
 
-    private static Optional<Entries> remove(EngineApi manager, World world, String name)
+    private static Optional<Entries> remove(EngineApi manager, ApplyContext world, String name)
             throws RemoteException, InterruptedException {
         Optional<ObjectNode> there = Volumes.named(manager, name)
-                .filter(volume -> OwnLabels.foreign(volume.path("Labels"), world.ownership())
+                .filter(volume -> OwnerLabels.foreign(volume.path("Labels"), world.ownership())
                         .isEmpty());
         if (there.isEmpty()) {
             return Optional.of(Entries.NONE);
@@ -60,7 +60,7 @@ public record RemoveVolume(Address address) implements Step {
         try {
             manager.delete(Volumes.one(drained));
         } catch (EngineError error) {
-            throw error.words().contains("in use") ? new RemoteException(Words.of(error), true, error) : error;
+            throw error.words().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
         }
         // Its plugin takes some time for it.
         return Optional.empty();

@@ -5,11 +5,11 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
-import io.skep.swarm.document.Seeing;
-import io.skep.swarm.document.Writing;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -41,16 +41,16 @@ final class VolumeDocument {
 
     /** The body of {@code POST /volumes/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
-        ObjectNode document = Json.object();
-        document.put("Name", Names.docker(address));
-        new Writing(spec, document).text("driver", "Driver").map("options", "DriverOpts");
-        OwnLabels.write(Writing.inner(document, "Labels"), ownership, address, spec);
-        ObjectNode cluster = Writing.inner(document, SPEC);
-        new Writing(spec, cluster).text("group", "Group").text("availability", "Availability");
-        access(Values.entriesOf(spec, "access"), Writing.inner(cluster, "AccessMode"));
+        ObjectNode document = EngineJson.object();
+        document.put("Name", ObjectNames.docker(address));
+        new DocumentWriter(spec, document).text("driver", "Driver").map("options", "DriverOpts");
+        OwnerLabels.write(DocumentWriter.inner(document, "Labels"), ownership, address, spec);
+        ObjectNode cluster = DocumentWriter.inner(document, SPEC);
+        new DocumentWriter(spec, cluster).text("group", "Group").text("availability", "Availability");
+        access(Values.entriesOf(spec, "access"), DocumentWriter.inner(cluster, "AccessMode"));
         Entries capacity = Values.entriesOf(spec, "capacity");
         if (!capacity.entries().isEmpty()) {
-            new Writing(capacity, Writing.inner(cluster, "CapacityRange"))
+            new DocumentWriter(capacity, DocumentWriter.inner(cluster, "CapacityRange"))
                     .number("required", "RequiredBytes")
                     .number("limit", "LimitBytes");
         }
@@ -63,11 +63,11 @@ final class VolumeDocument {
     }
 
     private static void access(Entries access, ObjectNode document) {
-        new Writing(access, document).text("scope", "Scope").text("sharing", "Sharing");
+        new DocumentWriter(access, document).text("scope", "Scope").text("sharing", "Sharing");
         if (Values.boolOf(access, "block").orElse(false)) {
             document.putObject("BlockVolume");
         } else {
-            new Writing(access, Writing.inner(document, "MountVolume"))
+            new DocumentWriter(access, DocumentWriter.inner(document, "MountVolume"))
                     .text("fs_type", "FsType")
                     .texts("mount_flags", "MountFlags");
         }
@@ -75,9 +75,9 @@ final class VolumeDocument {
 
     private static void places(Entries spec, String name, ObjectNode cluster, String field) {
         for (Value place : Values.itemsOf(spec, name)) {
-            ArrayNode list = Writing.inner(cluster, "AccessibilityRequirements").withArray(field);
+            ArrayNode list = DocumentWriter.inner(cluster, "AccessibilityRequirements").withArray(field);
             if (place instanceof Entries segments) {
-                Writing.map(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
+                DocumentWriter.map(list.addObject(), "Segments", Values.textMapOf(segments, "segments"));
             }
         }
     }
@@ -86,13 +86,13 @@ final class VolumeDocument {
     static Entries seen(JsonNode volume) {
         JsonNode cluster = volume.path("ClusterVolume").path("Spec");
         JsonNode mode = cluster.path("AccessMode");
-        Seeing access = new Seeing()
+        ObservedValues access = new ObservedValues()
                 .text("scope", mode.path("Scope"))
                 .text("sharing", mode.path("Sharing"))
                 .put("block", Values.bool(mode.has("BlockVolume")))
                 .text("fs_type", mode.path("MountVolume").path("FsType"))
                 .texts("mount_flags", mode.path("MountVolume").path("MountFlags"));
-        Seeing capacity = new Seeing();
+        ObservedValues capacity = new ObservedValues();
         JsonNode range = cluster.path("CapacityRange");
         bytes(capacity, "required", range.path("RequiredBytes"));
         bytes(capacity, "limit", range.path("LimitBytes"));
@@ -101,13 +101,13 @@ final class VolumeDocument {
                 .forEach(secret -> secrets.put(
                         secret.path("Key").asString(""), secret.path("Secret").asString("")));
         JsonNode places = cluster.path("AccessibilityRequirements");
-        return new Seeing()
+        return new ObservedValues()
                 .text("driver", volume.path("Driver"))
                 .map("options", volume.path("Options"))
                 .text("group", cluster.path("Group"))
                 .text("availability", cluster.path("Availability"))
                 .put("secrets", Values.textEntries(secrets))
-                .put("labels", OwnLabels.seen(volume.path("Labels")))
+                .put("labels", OwnerLabels.seen(volume.path("Labels")))
                 .block("access", access)
                 .block("capacity", capacity)
                 .blocks("requisite", places(places.path("Requisite")))
@@ -116,7 +116,7 @@ final class VolumeDocument {
     }
 
     /** The engine says 0 for what nobody asked for. */
-    private static void bytes(Seeing seeing, String name, JsonNode node) {
+    private static void bytes(ObservedValues seeing, String name, JsonNode node) {
         if (node.asLong(0) > 0) {
             seeing.number(name, node);
         }
@@ -125,13 +125,13 @@ final class VolumeDocument {
     private static List<Entries> places(JsonNode documents) {
         List<Entries> places = new ArrayList<>();
         documents.forEach(each ->
-                places.add(new Seeing().map("segments", each.path("Segments")).entries()));
+                places.add(new ObservedValues().map("segments", each.path("Segments")).entries()));
         return places;
     }
 
     /** What is recorded of a volume. */
     static Entries outputs(JsonNode volume) {
-        return new Seeing()
+        return new ObservedValues()
                 .text(VolumeType.ID, volume.path("ClusterVolume").path("ID"))
                 .text("name", volume.path("Name"))
                 .entries();

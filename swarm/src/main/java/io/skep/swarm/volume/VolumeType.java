@@ -1,23 +1,23 @@
 package io.skep.swarm.volume;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.core.config.BlockType;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OwnedResource;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Owned;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.topology.BlockType;
-import io.skep.swarm.cluster.Adoption;
-import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.document.ClusterBlock;
-import io.skep.swarm.document.Names;
-import io.skep.swarm.document.OwnLabels;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.manager.AdoptionCheck;
+import io.skep.swarm.manager.Managers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,35 +50,35 @@ public final class VolumeType implements ResourceType {
     }
 
     @Override
-    public Seen look(Window window, Target target) throws InterruptedException {
-        String name = Names.docker(target.address());
+    public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
+        String name = ObjectNames.docker(target.address());
         return Managers.look(window, manager -> seen(window, name, Volumes.named(manager, name)));
     }
 
-    private static Seen seen(Window window, String name, Optional<ObjectNode> volume) {
+    private static Observed seen(ReadContext window, String name, Optional<ObjectNode> volume) {
         if (volume.isEmpty()) {
-            return new Seen.Absent();
+            return new Observed.Absent();
         }
-        Optional<String> foreign = OwnLabels.foreign(volume.get().path("Labels"), window.ownership());
+        Optional<String> foreign = OwnerLabels.foreign(volume.get().path("Labels"), window.ownership());
         return foreign.isPresent()
-                ? new Seen.Foreign("a volume " + name + " is there: " + foreign.get())
-                : new Seen.Present(VolumeDocument.seen(volume.get()), VolumeDocument.outputs(volume.get()));
+                ? new Observed.Foreign("a volume " + name + " is there: " + foreign.get())
+                : new Observed.Present(VolumeDocument.seen(volume.get()), VolumeDocument.outputs(volume.get()));
     }
 
     @Override
     public Optional<String> bound(Address from, Address to, Entries spec) {
-        return Adoption.bound(from, to);
+        return AdoptionCheck.bound(from, to);
     }
 
     @Override
-    public List<Owned> ours(Window window) throws RemoteException, InterruptedException {
-        List<Owned> ours = new ArrayList<>();
+    public List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
+        List<OwnedResource> ours = new ArrayList<>();
         switch (Managers.find(window)) {
             case Managers.Found.Gone() -> {}
             case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
             case Managers.Found.Reached reached -> {
                 for (ObjectNode volume : Volumes.all(reached.engine())) {
-                    OwnLabels.owned(volume.path("Labels"), window.ownership(), kind(), VolumeDocument.outputs(volume))
+                    OwnerLabels.owned(volume.path("Labels"), window.ownership(), kind(), VolumeDocument.outputs(volume))
                             .ifPresent(ours::add);
                 }
             }
@@ -87,7 +87,7 @@ public final class VolumeType implements ResourceType {
     }
 
     @Override
-    public List<Step> steps(Change change, Planned planned) {
+    public List<Step> steps(Change change, PlanContext planned) {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean resumed) ->
                 resumed

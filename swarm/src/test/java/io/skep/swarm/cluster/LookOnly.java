@@ -1,22 +1,22 @@
 package io.skep.swarm.cluster;
 
-import io.skep.plans.apply.Hints;
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Window;
-import io.skep.plans.remote.Looking;
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.apply.RefreshCache;
+import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.SortedMap;
 
 /** A window that is no world: what planning gets. */
-record LookOnly(Window inner, Hints hints) implements Window {
+public record LookOnly(ReadContext inner, RefreshCache hints) implements ReadContext {
 
-    LookOnly(Window inner) {
-        this(inner, new Hints());
+    public LookOnly(ReadContext inner) {
+        this(inner, new RefreshCache());
     }
 
     @Override
@@ -40,7 +40,7 @@ record LookOnly(Window inner, Hints hints) implements Window {
     }
 
     @Override
-    public Seen seen(Address address) {
+    public Observed seen(Address address) {
         return inner.seen(address);
     }
 
@@ -55,7 +55,7 @@ record LookOnly(Window inner, Hints hints) implements Window {
     }
 
     @Override
-    public Looking look(Address host) throws RemoteException, InterruptedException {
+    public ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException {
         return inner.look(host);
     }
 }

@@ -3,12 +3,13 @@ package io.skep.swarm.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.Replan;
+import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

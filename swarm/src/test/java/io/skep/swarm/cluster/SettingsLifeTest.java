@@ -9,7 +9,8 @@ import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.Replan;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -116,7 +117,7 @@ class SettingsLifeTest {
     void no_row_of_the_table_is_without_a_case() {
         TreeSet<String> tried = new TreeSet<>();
         cases().forEach(each -> tried.add(each.name()));
-        assertThat(tried).containsAll(Setting.ALL.stream().map(Setting::name).toList());
+        assertThat(tried).containsAll(SwarmSetting.ALL.stream().map(SwarmSetting::name).toList());
     }
 
     @Test
@@ -163,7 +164,7 @@ class SettingsLifeTest {
 
     private static String shown(Fleet fleet, String place) {
         JsonNode node = fleet.swarmOf("a").spec().at(place);
-        return node.isMissingNode() ? "" : Json.write(node);
+        return node.isMissingNode() ? "" : EngineJson.write(node);
     }
 
     private static String digest(Fleet fleet) {

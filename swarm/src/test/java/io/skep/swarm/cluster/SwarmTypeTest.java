@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.fake.FakePlanned;
-import io.skep.swarm.fake.FakeWorld;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.FakeSwarmContext;
+import io.skep.swarm.manager.AdvertiseAddress;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.NodeAddresses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +39,7 @@ class SwarmTypeTest {
 
     @Test
     void the_document_that_begins_a_swarm_marks_it_as_ours() {
-        assertThat(Json.write(ClusterDocument.init(
+        assertThat(EngineJson.write(SwarmDocument.init(
                         SPEC, new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty()), Fleet.OURS)))
                 .isEqualTo("""
                         {"ListenAddr":"0.0.0.0:2377","AdvertiseAddr":"10.0.0.10","SubnetSize":26,"Spec":{"Labels":{\
@@ -44,11 +51,11 @@ class SwarmTypeTest {
 
     @Test
     void an_update_keeps_what_skep_does_not_know() {
-        var current = Json.parse(
+        var current = EngineJson.parse(
                 "{\"Name\":\"default\",\"Raft\":{\"ElectionTick\":10},\"Labels\":{\"theirs\":\"1\",\"old\":\"x\"}}");
         Entries dropped = Entries.NONE.with("labels", Values.texts(List.of("old")));
-        String patched = Json.write(
-                ClusterDocument.patch((tools.jackson.databind.node.ObjectNode) current, SPEC, dropped, Fleet.OURS));
+        String patched = EngineJson.write(
+                SwarmDocument.patch((tools.jackson.databind.node.ObjectNode) current, SPEC, dropped, Fleet.OURS));
         assertThat(patched)
                 .startsWith("{\"Name\":\"default\",\"Raft\":{\"ElectionTick\":10},\"Labels\":{\"theirs\":\"1\",")
                 .doesNotContain("old");
@@ -56,7 +63,7 @@ class SwarmTypeTest {
 
     @Test
     void the_swarm_begins_on_the_wanted_manager_with_the_smallest_address() {
-        FakePlanned planned = new FakePlanned()
+        FakePlanContext planned = new FakePlanContext()
                 .wants(Address.of("node", "a"), Fleet.spec("worker"))
                 .wants(Address.of("node", "c"), Fleet.spec("manager"))
                 .wants(Address.of("node", "b"), Fleet.spec("manager"));
@@ -67,14 +74,14 @@ class SwarmTypeTest {
     @Test
     void one_that_was_begun_unrecorded_on_a_host_that_is_to_be_no_node_ends_and_another_begins() {
         Entries begun = Entries.NONE.with("manager", Values.text("host.a"));
-        FakePlanned planned = new FakePlanned()
-                .saw(Cluster.ADDRESS, new Seen.Present(SPEC, begun))
+        FakePlanContext planned = new FakePlanContext()
+                .saw(Cluster.ADDRESS, new Observed.Present(SPEC, begun))
                 .wants(Address.of("node", "b"), Fleet.spec("manager"));
         Change create = new Change.Create(Cluster.ADDRESS, SPEC, true);
 
         assertThat(new SwarmType().steps(create, planned))
                 .containsExactly(
-                        new EndSwarm(Cluster.ADDRESS),
+                        new DissolveSwarm(Cluster.ADDRESS),
                         new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE));
         assertThat(new SwarmType().steps(create, planned.wants(Address.of("node", "a"), Fleet.spec("worker"))))
                 .containsExactly(
@@ -85,7 +92,7 @@ class SwarmTypeTest {
     @Test
     void beginning_twice_begins_once() throws Exception {
         Fleet fleet = new Fleet("a");
-        var steps = List.<io.skep.plans.apply.Step>of(
+        var steps = List.<Step>of(
                 new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
         fleet.world.run(steps);
         fleet.world.run(steps);
@@ -100,7 +107,7 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
 
-        Seen.Present seen = (Seen.Present) fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
+        Observed.Present seen = (Observed.Present) fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC));
         SPEC.entries()
                 .forEach((name, wanted) -> assertThat(seen.values().get(name)).isEqualTo(wanted));
         assertThat(fleet.engine("a").requests()).noneMatch(request -> request.contains("/swarm "));
@@ -113,7 +120,7 @@ class SwarmTypeTest {
         fleet.world.forget(Cluster.ADDRESS);
 
         assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.empty()))
-                .isInstanceOf(Seen.Present.class);
+                .isInstanceOf(Observed.Present.class);
         assertThat(Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "manager"))
                 .contains("host.b");
     }
@@ -123,7 +130,7 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a");
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         for (int time = 0; time < 2; time++) {
-            fleet.world.run(fleet.swarm.steps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanned()));
+            fleet.world.run(fleet.swarm.steps(new Change.Delete(Cluster.ADDRESS, SPEC, "destroy"), new FakePlanContext()));
         }
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
         assertThat(fleet.engine("a").writes()).containsExactly("POST /swarm/init", "POST /swarm/leave");
@@ -132,13 +139,13 @@ class SwarmTypeTest {
     @Test
     void removing_a_swarm_does_nothing_to_a_host_that_is_gone_or_in_another_swarm_by_now() throws Exception {
         Fleet fleet = new Fleet("a", "b");
-        var end = List.<io.skep.plans.apply.Step>of(new EndSwarm(Cluster.ADDRESS));
+        var end = List.<Step>of(new DissolveSwarm(Cluster.ADDRESS));
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         Entries recorded = fleet.world.outputs(Cluster.ADDRESS);
         fleet.world.run(end);
         assertThat(Cluster.id(fleet.world)).isEmpty();
         fleet.world.learned(Cluster.ADDRESS, recorded);
-        FakeWorld theirs = new FakeWorld(new Ownership("theirs", "another")).with("a", "10.0.0.10", fleet.engine("a"));
+        FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("a", "10.0.0.10", fleet.engine("a"));
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
         fleet.world.run(end);
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
@@ -150,9 +157,9 @@ class SwarmTypeTest {
     @Test
     void a_swarm_of_others_is_left_alone() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeWorld theirs = new FakeWorld(new Ownership("theirs", "another")).with("a", "10.0.0.10", engine);
+        FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("a", "10.0.0.10", engine);
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
-        FakeWorld ours = new FakeWorld(Fleet.OURS).with("a", "10.0.0.10", engine);
+        FakeSwarmContext ours = new FakeSwarmContext(Fleet.OURS).with("a", "10.0.0.10", engine);
 
         assertThatThrownBy(() ->
                         ours.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
@@ -167,7 +174,7 @@ class SwarmTypeTest {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.silence("a");
         assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC)))
-                .isInstanceOf(Seen.Unreachable.class);
+                .isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
@@ -177,28 +184,28 @@ class SwarmTypeTest {
         fleet.world.vanish("a");
         assertThat(fleet.swarm.look(
                         window,
-                        new io.skep.plans.resource.Target(
+                        new RefreshTarget(
                                 Cluster.ADDRESS,
                                 Optional.empty(),
                                 Optional.of(SPEC),
                                 fleet.world.outputs(Cluster.ADDRESS))))
-                .isEqualTo(new Seen.Absent());
+                .isEqualTo(new Observed.Absent());
     }
 
     @Test
     void the_address_that_is_advertised_is_an_address_even_where_the_host_is_reached_by_name() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeWorld world = new FakeWorld(Fleet.OURS).with("a", "a.example.org", engine);
+        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
         engine.answers(
                 Command.reading("getent", "ahostsv4", "a.example.org"),
-                new Output(0, "10.0.0.10     STREAM a.example.org\n10.0.0.10     DGRAM\n", ""));
+                new CommandResult(0, "10.0.0.10     STREAM a.example.org\n10.0.0.10     DGRAM\n", ""));
         assertThat(AdvertiseAddress.of(world, Address.of("host", "a"), Entries.NONE))
                 .isEqualTo("10.0.0.10");
     }
 
     @Test
     void the_private_address_of_a_host_is_advertised_before_the_one_it_is_reached_by() throws Exception {
-        FakeWorld world = new FakeWorld(Fleet.OURS) {
+        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS) {
             @Override
             public Entries outputs(Address address) {
                 return super.outputs(address).with("private_address", Values.text("10.1.0.5"));
@@ -212,9 +219,9 @@ class SwarmTypeTest {
     @Test
     void a_host_that_knows_itself_only_as_loopback_needs_an_address_to_advertise() {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
-        FakeWorld world = new FakeWorld(Fleet.OURS).with("a", "a.example.org", engine);
+        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
         engine.answers(
-                Command.reading("getent", "ahostsv4", "a.example.org"), new Output(0, "127.0.1.1 STREAM a\n", ""));
+                Command.reading("getent", "ahostsv4", "a.example.org"), new CommandResult(0, "127.0.1.1 STREAM a\n", ""));
         assertThatThrownBy(() -> AdvertiseAddress.of(world, Address.of("host", "a"), Entries.NONE))
                 .hasMessageContaining("advertise_addr");
     }
@@ -235,9 +242,9 @@ class SwarmTypeTest {
 
     @Test
     void a_setting_that_is_no_longer_named_is_the_usual_one_again() {
-        Entries dropped = ClusterDocument.dropped(List.of(new io.skep.plans.resource.Difference(
-                "task_history_limit", Values.number(3), io.skep.plans.text.value.Value.NOTHING, false)));
-        assertThat(Json.write(ClusterDocument.patch(Json.object(), Entries.NONE, dropped, Fleet.OURS)))
+        Entries dropped = SwarmDocument.dropped(List.of(new Difference(
+                "task_history_limit", Values.number(3), Value.NOTHING, false)));
+        assertThat(EngineJson.write(SwarmDocument.patch(EngineJson.object(), Entries.NONE, dropped, Fleet.OURS)))
                 .endsWith("\"Orchestration\":{\"TaskHistoryRetentionLimit\":5}}");
     }
 }

@@ -3,13 +3,13 @@ package io.skep.swarm.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.skep.plans.core.model.Difference;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Difference;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -42,28 +42,28 @@ class DocumentTest {
 
     @Test
     void an_instance_has_its_key_in_its_name() {
-        assertThat(Names.docker(Address.of("service", "web"))).isEqualTo("web");
-        assertThat(Names.docker(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
-        assertThat(Names.docker(Address.counted("service", "web", 2))).isEqualTo("web-2");
-        assertThat(Names.shown(Address.each("node", "worker", "charlie"))).isEqualTo("worker[\"charlie\"]");
-        assertThat(Names.referred("network", "net[\"a\"]")).isEqualTo(Address.each("network", "net", "a"));
-        assertThat(Names.referred("network", "network.net")).isEqualTo(Address.of("network", "net"));
+        assertThat(ObjectNames.docker(Address.of("service", "web"))).isEqualTo("web");
+        assertThat(ObjectNames.docker(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
+        assertThat(ObjectNames.docker(Address.counted("service", "web", 2))).isEqualTo("web-2");
+        assertThat(ObjectNames.shown(Address.each("node", "worker", "charlie"))).isEqualTo("worker[\"charlie\"]");
+        assertThat(ObjectNames.referred("network", "net[\"a\"]")).isEqualTo(Address.each("network", "net", "a"));
+        assertThat(ObjectNames.referred("network", "network.net")).isEqualTo(Address.of("network", "net"));
     }
 
     @Test
     void an_object_is_ours_by_the_lineage_in_its_labels() {
-        assertThat(OwnLabels.foreign(
-                        Json.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OURS))
+        assertThat(OwnerLabels.foreign(
+                        EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OURS))
                 .isEmpty();
-        assertThat(OwnLabels.foreign(Json.parse("{}"), Fleet.OURS)).contains("skep did not make it");
-        assertThat(OwnLabels.foreign(
-                        Json.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OURS))
+        assertThat(OwnerLabels.foreign(EngineJson.parse("{}"), Fleet.OURS)).contains("skep did not make it");
+        assertThat(OwnerLabels.foreign(
+                        EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OURS))
                 .contains("it belongs to the topology \"theirs\" of another state");
     }
 
     @Test
     void our_marks_are_no_labels_of_the_user() {
-        assertThat(OwnLabels.seen(Json.parse("{\"io.skep.address\":\"service.web\",\"team\":\"blue\"}")))
+        assertThat(OwnerLabels.seen(EngineJson.parse("{\"io.skep.address\":\"service.web\",\"team\":\"blue\"}")))
                 .isEqualTo(Values.textEntries(Map.of("team", "blue")));
     }
 
@@ -74,7 +74,7 @@ class DocumentTest {
                 new Difference("labels[\"with \\\"quotes\\\"\"]", Values.text("1"), Value.NOTHING, false),
                 new Difference("labels[\"kept\"]", Values.text("1"), Values.text("2"), false),
                 new Difference("replicas", Values.number(1), Value.NOTHING, false));
-        assertThat(Values.textsOf(OwnLabels.dropped(differences), "labels")).containsExactly("a.b", "with \"quotes\"");
-        assertThat(OwnLabels.dropped(List.of())).isEqualTo(Entries.NONE);
+        assertThat(Values.textsOf(OwnerLabels.dropped(differences), "labels")).containsExactly("a.b", "with \"quotes\"");
+        assertThat(OwnerLabels.dropped(List.of())).isEqualTo(Entries.NONE);
     }
 }

@@ -20,7 +20,7 @@ class EngineApiTest {
     void a_request_is_written_as_http_with_the_version_of_the_engine() throws Exception {
         Wire wire = new Wire().answering(Wire.PING, Wire.json(201, "{\"Id\":\"x\"}"));
         EngineApi engine = new EngineApi("a", wire);
-        assertThat(engine.post(Route.to("/networks/create"), Json.object().put("Name", "späte"))
+        assertThat(engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", "späte"))
                         .path("Id")
                         .asString())
                 .isEqualTo("x");
@@ -34,9 +34,9 @@ class EngineApiTest {
     @Test
     void the_version_is_asked_for_once() throws Exception {
         Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "{}"), Wire.json(200, "{}"));
-        EngineLook engine = new EngineLook("a", wire);
-        engine.get(Route.to("/info"));
-        engine.get(Route.to("/info"));
+        EngineReader engine = new EngineReader("a", wire);
+        engine.get(ApiPath.to("/info"));
+        engine.get(ApiPath.to("/info"));
         assertThat(wire.sent()).hasSize(3);
     }
 
@@ -44,10 +44,10 @@ class EngineApiTest {
     void what_an_engine_tells_of_itself_tells_its_version_too() throws Exception {
         String info = "HTTP/1.1 200 OK\r\nApi-Version: 1.44\r\nContent-Length: 2\r\n\r\n{}";
         Wire wire = new Wire().answering(info, Wire.json(200, "{}"), Wire.json(200, "{}"));
-        EngineLook engine = new EngineLook("a", wire);
+        EngineReader engine = new EngineReader("a", wire);
         engine.info();
         engine.info();
-        new EngineApi("a", wire, engine).post(Route.to("/x"));
+        new EngineApi("a", wire, engine).post(ApiPath.to("/x"));
         assertThat(wire.sent())
                 .extracting(request -> request.lines().findFirst().orElse(""))
                 .containsExactly("GET /info HTTP/1.1", "GET /v1.44/info HTTP/1.1", "POST /v1.44/x HTTP/1.1");
@@ -56,7 +56,7 @@ class EngineApiTest {
     @Test
     void an_engine_too_old_to_talk_to_is_named_whatever_is_asked_first() {
         Wire wire = new Wire().answering(Wire.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
-        assertThatThrownBy(() -> new EngineLook("bravo", wire).info())
+        assertThatThrownBy(() -> new EngineReader("bravo", wire).info())
                 .hasMessageContaining("bravo: its engine speaks API 1.24, skep needs at least 1.40");
     }
 
@@ -70,8 +70,8 @@ class EngineApiTest {
     void only_a_stream_that_may_wait_is_given_a_thread_of_its_own() throws Exception {
         Wire waiting = new Wire().answering(Wire.PING, Wire.json(200, "{}"));
         Wire atOnce = new Wire().answering(Wire.PING, Wire.json(200, "{}")).neverWaiting();
-        new EngineLook("a", waiting).get(Route.to("/x"));
-        new EngineLook("a", atOnce).get(Route.to("/x"));
+        new EngineReader("a", waiting).get(ApiPath.to("/x"));
+        new EngineReader("a", atOnce).get(ApiPath.to("/x"));
         assertThat(waiting.talkers()).isNotEmpty().doesNotContain(Thread.currentThread());
         assertThat(atOnce.talkers()).isNotEmpty().containsOnly(Thread.currentThread());
     }
@@ -79,7 +79,7 @@ class EngineApiTest {
     @Test
     void an_engine_too_old_to_talk_to_is_named() {
         Wire wire = new Wire().answering(Wire.PING.replace("1.41", "1.24"));
-        assertThatThrownBy(() -> new EngineLook("bravo", wire).get(Route.to("/info")))
+        assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
                 .hasMessageContaining("bravo: its engine speaks API 1.24, skep needs at least 1.40");
     }
 
@@ -89,7 +89,7 @@ class EngineApiTest {
                 .answering(
                         Wire.PING,
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\nA\r\n[1,2,3,44]\r\n1\r\n}\r\n0\r\nTrailer: x\r\n\r\n");
-        assertThat(Json.write(new EngineLook("a", wire).get(Route.to("/x")))).isEqualTo("{\"a\":[1,2,3,44]}");
+        assertThat(EngineJson.write(new EngineReader("a", wire).get(ApiPath.to("/x")))).isEqualTo("{\"a\":[1,2,3,44]}");
     }
 
     @ParameterizedTest
@@ -106,7 +106,7 @@ class EngineApiTest {
             })
     void an_answer_that_is_broken_is_an_error_that_may_pass(String answer) {
         Wire wire = new Wire().answering(Wire.PING, answer);
-        assertThatThrownBy(() -> new EngineLook("bravo", wire).get(Route.to("/info")))
+        assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isTrue())
@@ -116,14 +116,14 @@ class EngineApiTest {
     @Test
     void a_head_without_end_is_given_up() {
         Wire wire = new Wire().answering("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
-        assertThatThrownBy(() -> new EngineLook("a", wire).get(Route.to("/info")))
+        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/info")))
                 .hasMessageContaining("longer than 65536");
     }
 
     @Test
     void an_error_names_the_host_and_quotes_the_engine() {
         Wire wire = new Wire().answering(Wire.PING, Wire.json(400, "{\"message\":\"invalid mount config\"}"));
-        assertThatThrownBy(() -> new EngineApi("bravo", wire).post(Route.to("/services/create"), Json.object()))
+        assertThatThrownBy(() -> new EngineApi("bravo", wire).post(ApiPath.to("/services/create"), EngineJson.object()))
                 .isInstanceOfSatisfying(EngineError.class, error -> {
                     assertThat(error.status()).isEqualTo(400);
                     assertThat(error.retryable()).isFalse();
@@ -139,7 +139,7 @@ class EngineApiTest {
                         Wire.json(
                                 500,
                                 "{\"message\":\"rpc error: code = Unknown desc = The swarm does not have a leader.\"}"));
-        assertThatThrownBy(() -> new EngineLook("a", wire).get(Route.to("/nodes")))
+        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/nodes")))
                 .isInstanceOfSatisfying(
                         EngineError.class,
                         error -> assertThat(error.retryable()).isTrue());
@@ -153,8 +153,8 @@ class EngineApiTest {
                         Wire.json(404, "{\"message\":\"no such node\"}"),
                         Wire.json(404, "{\"message\":\"no\"}"));
         EngineApi engine = new EngineApi("a", wire);
-        assertThat(engine.find(Route.to("/nodes", "x"))).isEmpty();
-        engine.delete(Route.to("/nodes", "x"));
+        assertThat(engine.find(ApiPath.to("/nodes", "x"))).isEmpty();
+        engine.delete(ApiPath.to("/nodes", "x"));
     }
 
     @Test
@@ -168,8 +168,8 @@ class EngineApiTest {
                         Wire.json(200, ""));
         boolean written = new EngineApi("a", wire)
                 .revise(
-                        Route.to("/nodes", "n"),
-                        Route.to("/nodes", "n", "update"),
+                        ApiPath.to("/nodes", "n"),
+                        ApiPath.to("/nodes", "n", "update"),
                         spec -> spec.put("Role", "manager"));
         assertThat(written).isTrue();
         assertThat(wire.sent().get(2)).contains("update?version=7", "{\"Unknown\":[1],\"Role\":\"manager\"}");
@@ -181,7 +181,7 @@ class EngineApiTest {
         Wire wire = new Wire()
                 .answering(Wire.PING, Wire.json(200, "{\"Version\":{\"Index\":7},\"Spec\":{\"Replicas\":3}}"));
         boolean written = new EngineApi("a", wire)
-                .revise(Route.to("/x"), Route.to("/x/update"), spec -> spec.put("Replicas", 3L));
+                .revise(ApiPath.to("/x"), ApiPath.to("/x/update"), spec -> spec.put("Replicas", 3L));
         assertThat(written).isFalse();
         assertThat(wire.sent()).hasSize(2);
     }
@@ -195,7 +195,7 @@ class EngineApiTest {
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(events.length())
                                 + "\r\n" + events + "\r\n0\r\n\r\n");
         List<Integer> seen = new ArrayList<>();
-        new EngineLook("a", wire).follow(Route.to("/events"), Duration.ofSeconds(5), event -> {
+        new EngineReader("a", wire).follow(ApiPath.to("/events"), Duration.ofSeconds(5), event -> {
             seen.add(event.path("n").asInt());
             return seen.size() < 2;
         });
@@ -205,31 +205,31 @@ class EngineApiTest {
     @Test
     void an_engine_that_never_answers_is_given_up() {
         Wire wire = new Wire().answering(Wire.PING).hanging();
-        EngineLook engine = new EngineLook("bravo", wire);
-        assertThatThrownBy(() -> engine.follow(Route.to("/events"), Duration.ofMillis(50), _ -> true))
+        EngineReader engine = new EngineReader("bravo", wire);
+        assertThatThrownBy(() -> engine.follow(ApiPath.to("/events"), Duration.ofMillis(50), _ -> true))
                 .hasMessageContaining("bravo: the engine did not answer GET /v1.41/events within");
     }
 
     @Test
     void a_route_escapes_names_and_filters() {
-        assertThat(Route.to("/services", "a b/c").with("x", "1&2")).hasToString("/services/a%20b%2Fc?x=1%262");
-        assertThat(Route.to("/tasks").filtered(Map.of("node", List.of("n1"))))
+        assertThat(ApiPath.to("/services", "a b/c").with("x", "1&2")).hasToString("/services/a%20b%2Fc?x=1%262");
+        assertThat(ApiPath.to("/tasks").filtered(Map.of("node", List.of("n1"))))
                 .hasToString("/tasks?filters=%7B%22node%22%3A%5B%22n1%22%5D%7D");
     }
 
     @Test
     void a_document_that_is_no_json_is_not_quoted() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Json.parse("SWMTKN-1-secret"))
+                .isThrownBy(() -> EngineJson.parse("SWMTKN-1-secret"))
                 .withMessage("not a JSON document");
         Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "SWMTKN-1-secret"));
-        assertThatThrownBy(() -> new EngineLook("a", wire).get(Route.to("/swarm")))
+        assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/swarm")))
                 .hasMessage("a: the engine's answer to GET /v1.41/swarm is not JSON");
     }
 
     @Test
     void a_connection_that_is_refused_says_so() {
-        assertThatThrownBy(() -> new EngineLook("a", new Wire()).get(Route.to("/info")))
+        assertThatThrownBy(() -> new EngineReader("a", new Wire()).get(ApiPath.to("/info")))
                 .hasMessage("a: connection refused");
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.io.IOException;
@@ -34,25 +34,25 @@ class LocalEngineTest {
     @Test
     void a_network_comes_and_goes_and_the_engine_tells_of_it() throws Exception {
         EngineApi engine = new EngineApi("localhost", new Local());
-        engine.delete(Route.to("/networks", NAME));
+        engine.delete(ApiPath.to("/networks", NAME));
         Instant before = Instant.now().minusSeconds(1);
 
-        String id = engine.post(Route.to("/networks/create"), Json.object().put("Name", NAME))
+        String id = engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", NAME))
                 .path("Id")
                 .asString();
-        assertThat(engine.object(Route.to("/networks", id)).path("Name").asString())
+        assertThat(engine.object(ApiPath.to("/networks", id)).path("Name").asString())
                 .isEqualTo(NAME);
         assertThatThrownBy(() -> engine.post(
-                        Route.to("/networks/create"),
-                        Json.object().put("Name", NAME).put("CheckDuplicate", true)))
+                        ApiPath.to("/networks/create"),
+                        EngineJson.object().put("Name", NAME).put("CheckDuplicate", true)))
                 .isInstanceOfSatisfying(
                         EngineError.class, error -> assertThat(error.status()).isEqualTo(409))
                 .hasMessageContaining("network with name " + NAME + " already exists");
-        engine.delete(Route.to("/networks", id));
-        assertThat(engine.find(Route.to("/networks", id))).isEmpty();
+        engine.delete(ApiPath.to("/networks", id));
+        assertThat(engine.find(ApiPath.to("/networks", id))).isEmpty();
 
         List<String> told = new ArrayList<>();
-        Route events = Route.to("/events")
+        ApiPath events = ApiPath.to("/events")
                 .with("since", Long.toString(before.getEpochSecond()))
                 .filtered(Map.of("network", List.of(id)));
         engine.follow(events, Duration.ofSeconds(20), event -> {
@@ -89,7 +89,7 @@ class LocalEngineTest {
         }
 
         @Override
-        public Output look(Command command) {
+        public CommandResult look(Command command) {
             throw new UnsupportedOperationException();
         }
 
@@ -99,12 +99,12 @@ class LocalEngineTest {
         }
 
         @Override
-        public Output run(Command command) {
+        public CommandResult run(Command command) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public Output runDetached(String id, Command command, Consumer<String> lines) {
+        public CommandResult runDetached(String id, Command command, Consumer<String> lines) {
             throw new UnsupportedOperationException();
         }
 

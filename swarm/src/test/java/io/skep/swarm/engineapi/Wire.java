@@ -1,8 +1,8 @@
 package io.skep.swarm.engineapi;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.io.ByteArrayInputStream;
@@ -103,7 +103,7 @@ final class Wire implements Connection {
     }
 
     @Override
-    public Output look(Command command) {
+    public CommandResult look(Command command) {
         throw new UnsupportedOperationException();
     }
 
@@ -113,12 +113,12 @@ final class Wire implements Connection {
     }
 
     @Override
-    public Output run(Command command) {
+    public CommandResult run(Command command) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines) {
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines) {
         throw new UnsupportedOperationException();
     }
 

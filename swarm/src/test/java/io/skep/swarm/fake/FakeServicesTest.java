@@ -2,7 +2,7 @@ package io.skep.swarm.fake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -33,18 +33,18 @@ class FakeServicesTest {
     }
 
     private static String kept(String mount) {
-        return Json.write(
+        return EngineJson.write(
                 FakeServices.kept(spec("{\"Mounts\":[" + mount + "]}")).at("/TaskTemplate/ContainerSpec/Mounts/0"));
     }
 
     /** The words of a refusal; empty where there is none. */
     private static String refused(String container) {
-        Optional<FakeAnswer> answer = FakeServices.refused(spec(container));
-        return answer.map(refusal -> Json.parse(refusal.body()).path("message").asString(""))
+        Optional<FakeResponse> answer = FakeServices.refused(spec(container));
+        return answer.map(refusal -> EngineJson.parse(refusal.body()).path("message").asString(""))
                 .orElse("");
     }
 
     private static JsonNode spec(String container) {
-        return Json.parse("{\"TaskTemplate\":{\"ContainerSpec\":" + container + "}}");
+        return EngineJson.parse("{\"TaskTemplate\":{\"ContainerSpec\":" + container + "}}");
     }
 }

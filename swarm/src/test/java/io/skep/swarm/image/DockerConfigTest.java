@@ -3,7 +3,7 @@ package io.skep.swarm.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Login;
+import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ class DockerConfigTest {
 
     @Test
     void a_login_that_docker_login_wrote_is_found_under_its_server() throws Exception {
-        Login login = written("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
+        RegistryCredentials login = written("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
                 .orElseThrow();
 
         assertThat(login.user()).isEqualTo("ann");
@@ -56,7 +56,7 @@ class DockerConfigTest {
 
     @Test
     void a_token_stands_for_name_and_password() throws Exception {
-        Login login = written("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
+        RegistryCredentials login = written("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
                 .orElseThrow();
 
         assertThat(login.revealToken()).contains("tok");
@@ -83,7 +83,7 @@ class DockerConfigTest {
     void a_helper_of_the_server_is_asked_before_the_one_for_all() throws Exception {
         String helper =
                 helper("read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
-        Login login = written("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
+        RegistryCredentials login = written("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
                 .orElseThrow();
 
         assertThat(login.user()).isEqualTo("for " + SHOP);
@@ -126,10 +126,10 @@ class DockerConfigTest {
 
     @Test
     void a_login_has_no_text_form() {
-        assertThat(Login.of("ann", "s3cret")).hasToString("(login)");
+        assertThat(RegistryCredentials.of("ann", "s3cret")).hasToString("(login)");
     }
 
-    private Optional<Login> written(String config) throws IOException, RemoteException, InterruptedException {
+    private Optional<RegistryCredentials> written(String config) throws IOException, RemoteException, InterruptedException {
         Files.writeString(folder.resolve("config.json"), config);
         return new DockerConfig(Optional.of(folder), List.of(folder)).login(SHOP);
     }

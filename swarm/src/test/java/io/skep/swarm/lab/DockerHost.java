@@ -1,8 +1,8 @@
 package io.skep.swarm.lab;
 
 import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.RemoteStream;
 import java.io.IOException;
@@ -27,14 +27,14 @@ record DockerHost(HostContainer container, String name) implements Connection {
     }
 
     /** Runs a shell line in the host. */
-    Output sh(String line) throws IOException, InterruptedException {
+    CommandResult sh(String line) throws IOException, InterruptedException {
         Container.ExecResult result = container.execInContainer("sh", "-c", line);
-        return new Output(result.getExitCode(), result.getStdout(), result.getStderr());
+        return new CommandResult(result.getExitCode(), result.getStdout(), result.getStderr());
     }
 
     /** Runs a shell line in the host, which must succeed. */
     String must(String line) throws IOException, InterruptedException {
-        Output output = sh(line);
+        CommandResult output = sh(line);
         if (!output.ok()) {
             throw new IOException(name + ": " + line + ": " + output.out() + output.err());
         }
@@ -46,12 +46,12 @@ record DockerHost(HostContainer container, String name) implements Connection {
     }
 
     @Override
-    public Output look(Command command) throws RemoteException, InterruptedException {
+    public CommandResult look(Command command) throws RemoteException, InterruptedException {
         return run(command);
     }
 
     @Override
-    public Output run(Command command) throws RemoteException, InterruptedException {
+    public CommandResult run(Command command) throws RemoteException, InterruptedException {
         try {
             return sh(command.line());
         } catch (IOException broken) {
@@ -103,7 +103,7 @@ record DockerHost(HostContainer container, String name) implements Connection {
     }
 
     @Override
-    public Output runDetached(String id, Command command, Consumer<String> lines) {
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines) {
         throw new UnsupportedOperationException("the swarm runs nothing detached");
     }
 

@@ -1,12 +1,12 @@
 package io.skep.swarm.lab;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.swarm.fake.FakeWorld;
+import io.skep.swarm.fake.FakeSwarmContext;
 import java.time.Duration;
 import java.time.Instant;
 
 /** The fake world with real time, for real engines. */
-final class LabWorld extends FakeWorld {
+final class LabWorld extends FakeSwarmContext {
 
     LabWorld() {
         super(new Ownership("lab", "3f0c6f3e-0000-4000-8000-000000000001"));

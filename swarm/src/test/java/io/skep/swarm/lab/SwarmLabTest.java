@@ -3,16 +3,17 @@ package io.skep.swarm.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.ResourceType;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.SwarmType;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.node.NodeType;
 import io.skep.swarm.service.ServiceType;
@@ -73,9 +74,9 @@ class SwarmLabTest {
     @Test
     @Order(1)
     void a_swarm_is_formed_from_three_hosts() throws Exception {
-        assertThat(world.look(swarm, SWARM, Optional.empty())).isEqualTo(new Seen.Absent());
-        assertThat(world.look(node, A, Optional.empty())).isEqualTo(new Seen.Absent());
-        FakePlanned planned = new FakePlanned().wants(A, spec("manager")).wants(B, spec("worker"));
+        assertThat(world.look(swarm, SWARM, Optional.empty())).isEqualTo(new Observed.Absent());
+        assertThat(world.look(node, A, Optional.empty())).isEqualTo(new Observed.Absent());
+        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager")).wants(B, spec("worker"));
 
         world.run(swarm.steps(new Change.Create(SWARM, swarmSpec, false), planned));
         for (Address address : List.of(A, B, C)) {
@@ -102,13 +103,13 @@ class SwarmLabTest {
     void a_label_set_by_hand_is_seen_and_put_back() throws Exception {
         hosts.get("a").sh("docker node update --label-add size=huge --label-add theirs=1 skep-swarm-test-b");
 
-        Seen.Present drifted = (Seen.Present) world.look(node, B, Optional.of(wanted(B)));
+        Observed.Present drifted = (Observed.Present) world.look(node, B, Optional.of(wanted(B)));
         assertThat(Values.textMapOf(drifted.values(), "labels"))
                 .containsEntry("size", "huge")
                 .containsEntry("theirs", "1");
 
-        world.run(node.steps(new Change.Update(B, drifted.values(), wanted(B), List.of()), new FakePlanned()));
-        Seen.Present back = (Seen.Present) world.look(node, B, Optional.of(wanted(B)));
+        world.run(node.steps(new Change.Update(B, drifted.values(), wanted(B), List.of()), new FakePlanContext()));
+        Observed.Present back = (Observed.Present) world.look(node, B, Optional.of(wanted(B)));
         assertThat(Values.textMapOf(back.values(), "labels"))
                 .containsEntry("size", "medium")
                 .containsEntry("theirs", "1");
@@ -117,8 +118,8 @@ class SwarmLabTest {
     @Test
     @Order(3)
     void a_network_is_created_once_and_seen_as_asked_for() throws Exception {
-        world.run(network.steps(new Change.Create(NET, networkSpec(), false), new FakePlanned()));
-        world.run(network.steps(new Change.Create(NET, networkSpec(), true), new FakePlanned()));
+        world.run(network.steps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
+        world.run(network.steps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
 
         same(network, NET, networkSpec());
         assertThat(hosts.get("a")
@@ -132,7 +133,7 @@ class SwarmLabTest {
     @Order(4)
     void a_service_converges_and_looks_as_asked_for() throws Exception {
         Entries spec = serviceSpec("busybox:1", 3);
-        world.run(service.steps(new Change.Create(WEB, spec, false), new FakePlanned()));
+        world.run(service.steps(new Change.Create(WEB, spec, false), new FakePlanContext()));
 
         same(service, WEB, spec);
         assertThat(running("web")).isEqualTo(3);
@@ -180,7 +181,7 @@ class SwarmLabTest {
     void a_bad_image_fails_with_the_tasks_own_words() {
         Address bad = Address.of("service", "bad");
         Entries spec = serviceSpec("nothere:9", 2);
-        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(bad, spec, false), new FakePlanned())))
+        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(bad, spec, false), new FakePlanContext())))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("No such image: nothere:9")
                 .hasMessageContaining("skep-swarm-test-")
@@ -192,7 +193,7 @@ class SwarmLabTest {
     void a_service_that_fits_no_node_says_so() {
         Address nowhere = Address.of("service", "nowhere");
         Entries spec = serviceSpec("busybox:1", 1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
-        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(nowhere, spec, false), new FakePlanned())))
+        assertThatThrownBy(() -> world.run(service.steps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
                 .hasMessageContaining("no suitable node (scheduling constraints not satisfied on 3 nodes)");
     }
 
@@ -202,9 +203,9 @@ class SwarmLabTest {
         Address everywhere = Address.of("service", "everywhere");
         Entries spec = serviceSpec("busybox:1", 1)
                 .with("mode", Values.text("global"))
-                .with("replicas", io.skep.plans.text.value.Value.NOTHING)
+                .with("replicas", Value.NOTHING)
                 .with("constraints", Values.texts(List.of("node.role==worker")));
-        world.run(service.steps(new Change.Create(everywhere, spec, false), new FakePlanned()));
+        world.run(service.steps(new Change.Create(everywhere, spec, false), new FakePlanContext()));
 
         same(service, everywhere, spec);
         assertThat(running("everywhere")).isEqualTo(2);
@@ -215,9 +216,9 @@ class SwarmLabTest {
     void services_and_then_the_network_are_removed() throws Exception {
         for (String name : List.of("web", "bad", "nowhere", "everywhere")) {
             world.run(service.steps(
-                    new Change.Delete(Address.of("service", name), Entries.NONE, "gone"), new FakePlanned()));
+                    new Change.Delete(Address.of("service", name), Entries.NONE, "gone"), new FakePlanContext()));
         }
-        world.run(network.steps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanned()));
+        world.run(network.steps(new Change.Delete(NET, Entries.NONE, "gone"), new FakePlanContext()));
 
         assertThat(hosts.get("a").sh("docker service ls -q").out()).isBlank();
         for (DockerHost host : hosts.values()) {
@@ -229,7 +230,7 @@ class SwarmLabTest {
     @Test
     @Order(12)
     void two_workers_become_managers_and_workers_again() throws Exception {
-        FakePlanned planned = new FakePlanned().wants(A, spec("manager"));
+        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
         for (Address address : List.of(B, C)) {
             role(planned, address, "manager");
         }
@@ -244,7 +245,7 @@ class SwarmLabTest {
     @Test
     @Order(13)
     void the_only_manager_is_not_demoted() {
-        FakePlanned planned = new FakePlanned().wants(A, spec("manager"));
+        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
         assertThatThrownBy(() ->
                         world.run(node.steps(new Change.Update(A, wanted(A), spec("worker"), List.of()), planned)))
                 .hasMessageContaining("Refused to demote a: it is the only manager");
@@ -255,10 +256,10 @@ class SwarmLabTest {
     void a_node_whose_host_vanished_is_removed_by_its_id() throws Exception {
         hosts.get("c").remove();
         world.vanish("c");
-        Seen.Present seen = (Seen.Present) world.look(node, C, Optional.of(wanted(C)));
+        Observed.Present seen = (Observed.Present) world.look(node, C, Optional.of(wanted(C)));
         assertThat(Values.boolOf(seen.values(), "joined")).contains(false);
 
-        FakePlanned planned = new FakePlanned().wants(A, spec("manager"));
+        FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
         world.run(node.steps(new Change.Delete(C, seen.values(), "its host is gone"), planned));
 
         assertThat(hosts.get("a").sh("docker node ls --format '{{.Hostname}}'").out())
@@ -269,7 +270,7 @@ class SwarmLabTest {
     @Order(15)
     void the_swarm_is_torn_down_and_the_last_manager_leaves_by_force() throws Exception {
         for (Address address : List.of(B, A)) {
-            world.run(node.steps(new Change.Delete(address, wanted(address), "destroy"), new FakePlanned()));
+            world.run(node.steps(new Change.Delete(address, wanted(address), "destroy"), new FakePlanContext()));
         }
         for (String name : List.of("a", "b")) {
             assertThat(hosts.get(name)
@@ -278,26 +279,26 @@ class SwarmLabTest {
                             .strip())
                     .isEqualTo("inactive");
         }
-        assertThat(world.look(swarm, SWARM, Optional.of(swarmSpec))).isEqualTo(new Seen.Absent());
+        assertThat(world.look(swarm, SWARM, Optional.of(swarmSpec))).isEqualTo(new Observed.Absent());
     }
 
-    private void role(FakePlanned planned, Address address, String role) throws Exception {
-        Seen.Present before = (Seen.Present) world.look(node, address, Optional.of(wanted(address)));
+    private void role(FakePlanContext planned, Address address, String role) throws Exception {
+        Observed.Present before = (Observed.Present) world.look(node, address, Optional.of(wanted(address)));
         Entries after = wanted(address).with("role", Values.text(role));
         world.run(node.steps(new Change.Update(address, before.values(), after, List.of()), planned));
     }
 
     private void update(Entries spec) throws Exception {
-        Seen.Present before = (Seen.Present) world.look(service, WEB, Optional.of(spec));
-        world.run(service.steps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanned()));
+        Observed.Present before = (Observed.Present) world.look(service, WEB, Optional.of(spec));
+        world.run(service.steps(new Change.Update(WEB, before.values(), spec, List.of()), new FakePlanContext()));
         same(service, WEB, spec);
     }
 
     /** Every attribute of the spec is seen as it was asked for, so that the next plan is empty. */
     private void same(ResourceType type, Address address, Entries spec) throws InterruptedException {
-        Seen found = world.look(type, address, Optional.of(spec));
-        assertThat(found).isInstanceOf(Seen.Present.class);
-        Entries values = ((Seen.Present) found).values();
+        Observed found = world.look(type, address, Optional.of(spec));
+        assertThat(found).isInstanceOf(Observed.Present.class);
+        Entries values = ((Observed.Present) found).values();
         spec.entries().forEach((name, wanted) -> {
             if (!name.equals("labels")) {
                 assertThat(values.get(name)).as(address + " " + name).isEqualTo(wanted);
@@ -348,7 +349,7 @@ class SwarmLabTest {
     }
 
     private static Entries serviceSpec(String image, long replicas) {
-        List<io.skep.plans.text.value.Value> none = new ArrayList<>();
+        List<Value> none = new ArrayList<>();
         return Entries.NONE
                 .with("image", Values.text(image))
                 .with("args", Values.texts(List.of("sleep", "3000")))

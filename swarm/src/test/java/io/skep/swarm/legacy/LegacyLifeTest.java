@@ -3,19 +3,19 @@ package io.skep.swarm.legacy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.Replan;
-import io.skep.swarm.document.Unusual;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeContainers;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class LegacyLifeTest {
     private final FakeContainers containers = fleet.engine("a").containers();
 
     private static Entries spec(String role) {
-        Entries block = Unusual.filled(
+        Entries block = NonDefaultValues.filled(
                 LegacySchema.BLOCK, Entries.NONE.with("role", Values.text(role)).with("discovery", Values.text(NODES)));
         return LegacyType.resource(Address.of("host", "a"), block, new TreeSet<>(), "main.hcl:1:1")
                 .spec();
@@ -98,7 +98,7 @@ class LegacyLifeTest {
 
             assertThat(new Replan(fresh.world, type, A, spec).differences(spec)).isEmpty();
             assertThat(fresh.engine("a").writes().stream().filter("POST /containers/create"::equals))
-                    .hasSize(Part.of(spec).size());
+                    .hasSize(LegacyRole.of(spec).size());
             assertThat(type.ours(fresh.world))
                     .singleElement()
                     .satisfies(owned -> assertThat(owned.address()).isEqualTo(A));
@@ -231,7 +231,7 @@ class LegacyLifeTest {
 
         assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER)))
                 .isInstanceOfSatisfying(
-                        Seen.Foreign.class,
+                        Observed.Foreign.class,
                         foreign -> assertThat(foreign.why())
                                 .contains(
                                         "a container swarm-agent-master is on a: skep did not make it; take it up (import {"
@@ -247,9 +247,9 @@ class LegacyLifeTest {
         dockerMachine();
         int before = fleet.engine("a").writes().size();
 
-        Seen seen = fleet.world.adopt(type, A, MANAGER, "swarm-agent-master");
+        Observed seen = fleet.world.adopt(type, A, MANAGER, "swarm-agent-master");
 
-        assertThat(seen).isInstanceOf(Seen.Present.class);
+        assertThat(seen).isInstanceOf(Observed.Present.class);
         Replan plan = new Replan(fleet.world, type, A, MANAGER);
         assertThat(plan.differences(MANAGER)).isEmpty();
         assertThat(fleet.engine("a").writes()).hasSize(before);
@@ -263,17 +263,17 @@ class LegacyLifeTest {
 
     @Test
     void what_is_typed_to_take_it_up_must_be_the_name_or_id_of_one_of_its_containers() throws Exception {
-        assertThat(fleet.world.adopt(type, A, MANAGER, "swarm-agent")).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.adopt(type, A, MANAGER, "swarm-agent")).isInstanceOf(Observed.Absent.class);
         dockerMachine();
         assertThat(fleet.world.adopt(type, A, MANAGER, "other"))
                 .isInstanceOfSatisfying(
-                        Seen.Foreign.class,
+                        Observed.Foreign.class,
                         foreign -> assertThat(foreign.why()).contains("[swarm-agent-master, swarm-agent]"));
-        assertThat(fleet.world.adopt(type, A, MANAGER, "container0002")).isInstanceOf(Seen.Present.class);
+        assertThat(fleet.world.adopt(type, A, MANAGER, "container0002")).isInstanceOf(Observed.Present.class);
         containers.runByHand("second", dockerMachines("join"));
         assertThat(fleet.world.adopt(type, A, MANAGER, "swarm-agent"))
                 .isInstanceOfSatisfying(
-                        Seen.Foreign.class,
+                        Observed.Foreign.class,
                         foreign -> assertThat(foreign.why())
                                 .isEqualTo("several containers are told to join: second, swarm-agent"));
     }
@@ -281,7 +281,7 @@ class LegacyLifeTest {
     @Test
     void what_goes_altogether_goes_and_containers_of_users_stay() throws Exception {
         made(MANAGER);
-        containers.runByHand("web", Json.object().put("Image", "nginx:1.27"));
+        containers.runByHand("web", EngineJson.object().put("Image", "nginx:1.27"));
 
         fleet.world.run(delete(MANAGER));
         fleet.world.run(delete(MANAGER));
@@ -289,7 +289,7 @@ class LegacyLifeTest {
         assertThat(containers.all())
                 .singleElement()
                 .satisfies(each -> assertThat(each.path("Name")).hasToString("\"/web\""));
-        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Absent.class);
         assertThat(fleet.engine("a").requests())
                 .anyMatch(request -> request.contains("DELETE") && request.contains("?force=true&v=true"));
     }
@@ -299,9 +299,9 @@ class LegacyLifeTest {
         made(MANAGER);
         fleet.engine("a").silence();
 
-        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Seen.Unreachable.class);
+        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Unreachable.class);
         fleet.world.vanish("a");
-        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER))).isInstanceOf(Observed.Absent.class);
     }
 
     private Replan made(Entries spec) throws Exception {
@@ -318,7 +318,7 @@ class LegacyLifeTest {
     private static ObjectNode dockerMachines(String command) {
         String manage = "manage --tlsverify --tlscacert=/etc/docker/ca.pem --tlscert=/etc/docker/server.pem"
                 + " --tlskey=/etc/docker/server-key.pem -H tcp://0.0.0.0:3376 --strategy spread --advertise 10.0.0.10:3376 ";
-        ObjectNode body = Json.object().put("Image", "swarm:1.2.9");
+        ObjectNode body = EngineJson.object().put("Image", "swarm:1.2.9");
         List.of(((command.equals("manage") ? manage : "join --advertise 10.0.0.10:2376 ") + NODES).split(" ", -1))
                 .forEach(body.putArray("Cmd")::add);
         ObjectNode host = body.putObject("HostConfig");
@@ -345,10 +345,10 @@ class LegacyLifeTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(A, spec, false), new FakePlanned());
+        return type.steps(new Change.Create(A, spec, false), new FakePlanContext());
     }
 
     private List<Step> delete(Entries spec) {
-        return type.steps(new Change.Delete(A, spec, "gone"), new FakePlanned());
+        return type.steps(new Change.Delete(A, spec, "gone"), new FakePlanContext());
     }
 }

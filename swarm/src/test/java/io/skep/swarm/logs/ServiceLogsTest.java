@@ -7,11 +7,11 @@ import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.Engines;
-import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeSwarm;
-import io.skep.swarm.task.TaskSurvey;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.task.TaskListing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ class ServiceLogsTest {
         swarm = fleet.swarmOf("a");
         service = swarm.makeByHand("services", spec(false));
         // The swarm makes the tasks when it is asked for anything.
-        assertThat(TaskSurvey.of(fleet.world)).isPresent();
+        assertThat(TaskListing.of(fleet.world)).isPresent();
     }
 
     @Test
@@ -76,7 +76,7 @@ class ServiceLogsTest {
         String said =
                 "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be"
                         + " retrieved for the following reasons: node "
-                        + Membership.of(Engines.look(fleet.world, Fleet.node("b")))
+                        + Membership.of(HostEngines.look(fleet.world, Fleet.node("b")))
                                 .nodeId()
                         + " is not available, node x7 is not available";
 
@@ -160,7 +160,7 @@ class ServiceLogsTest {
     }
 
     private static ObjectNode spec(boolean terminal) {
-        return (ObjectNode) Json.parse("{\"Name\":\"web\",\"Labels\":{},\"Mode\":{\"Replicated\":{\"Replicas\":2}},"
+        return (ObjectNode) EngineJson.parse("{\"Name\":\"web\",\"Labels\":{},\"Mode\":{\"Replicated\":{\"Replicas\":2}},"
                 + "\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"web:1\",\"TTY\":" + terminal + "}}}");
     }
 

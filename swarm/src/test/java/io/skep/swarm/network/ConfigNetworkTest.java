@@ -3,20 +3,20 @@ package io.skep.swarm.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.cluster.Engines;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.HostEngines;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +63,7 @@ class ConfigNetworkTest {
                                 + "\"io.skep.address\":\"config_network.lan\"}}");
         assertThat(posts("b")).hasSize(1);
         assertThat(posts("c")).isEmpty();
-        assertThat(look()).isInstanceOfSatisfying(Seen.Present.class, seen -> {
+        assertThat(look()).isInstanceOfSatisfying(Observed.Present.class, seen -> {
             assertThat(seen.values().get("hosts")).isEqualTo(SPEC.get("hosts"));
             assertThat(seen.values().get("subnet")).isEqualTo(SPEC.get("subnet"));
             assertThat(seen.values().get("options")).isEqualTo(SPEC.get("options"));
@@ -77,19 +77,19 @@ class ConfigNetworkTest {
         run(new Change.Create(LAN, spec, false));
 
         assertThat(posts("a").getFirst()).contains("\"AuxiliaryAddresses\":{\"router\":\"192.168.7.2\"}");
-        assertThat(((Seen.Present) look()).values().get("aux_addresses")).isEqualTo(spec.get("aux_addresses"));
+        assertThat(((Observed.Present) look()).values().get("aux_addresses")).isEqualTo(spec.get("aux_addresses"));
         assertThat(new NetworkType().schema().attribute("aux_addresses")).isEmpty();
     }
 
     @Test
     void one_that_is_gone_or_different_on_a_host_is_made_anew_there() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
-        engine("b").delete(Route.to("/networks", "local-lan"));
+        engine("b").delete(ApiPath.to("/networks", "local-lan"));
         assertThat(hostsSeen()).isEqualTo(Values.texts(List.of("a")));
 
         engine("b")
                 .post(
-                        Route.to("/networks/create"),
+                        ApiPath.to("/networks/create"),
                         ConfigNetworks.create(LAN, SPEC.with("subnet", Values.text("10.1.0.0/24")), Fleet.OURS));
         assertThat(hostsSeen()).isEqualTo(Values.texts(List.of("a")));
 
@@ -103,9 +103,9 @@ class ConfigNetworkTest {
         Entries moved = SPEC.with("hosts", Values.texts(List.of("b", "c")));
         Change update = new Change.Update(LAN, SPEC, moved, List.of());
 
-        FakePlanned going = new FakePlanned().changes(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
+        FakePlanContext going = new FakePlanContext().changes(new Change.Delete(Address.of("host", "a"), Entries.NONE, "gone"));
         assertThat(type.steps(update, going)).noneMatch(RemoveConfigNetwork.class::isInstance);
-        List<Step> steps = type.steps(update, new FakePlanned());
+        List<Step> steps = type.steps(update, new FakePlanContext());
         assertThat(steps)
                 .extracting(Step::title)
                 .containsExactly(
@@ -125,10 +125,10 @@ class ConfigNetworkTest {
     void somebody_elses_of_the_same_name_is_left_alone() throws Exception {
         engine("b")
                 .post(
-                        Route.to("/networks/create"),
-                        Json.object().put("Name", "lan").put("ConfigOnly", true));
+                        ApiPath.to("/networks/create"),
+                        EngineJson.object().put("Name", "lan").put("ConfigOnly", true));
 
-        assertThat(look()).isEqualTo(new Seen.Foreign("a network lan is on b: skep did not make it"));
+        assertThat(look()).isEqualTo(new Observed.Foreign("a network lan is on b: skep did not make it"));
         assertThatThrownBy(() -> run(new Change.Create(LAN, SPEC, false)))
                 .hasMessageContaining("b: a network lan is there already: skep did not make it");
         fleet.world.run(List.of(new RemoveConfigNetwork(LAN, "host.b", "lan")));
@@ -137,29 +137,29 @@ class ConfigNetworkTest {
 
     @Test
     void a_network_that_takes_its_settings_bears_no_marks_and_is_ours_by_what_is_recorded() throws Exception {
-        assertThat(Json.write(NetworkDocument.create(NET, TAKER, Fleet.OURS)))
+        assertThat(EngineJson.write(NetworkDocument.create(NET, TAKER, Fleet.OURS)))
                 .isEqualTo("{\"Name\":\"front\",\"CheckDuplicate\":true,\"Driver\":\"macvlan\",\"Scope\":\"swarm\","
                         + "\"ConfigFrom\":{\"Network\":\"lan\"}}");
         fleet.world.learned(NET, Entries.NONE);
-        List<Step> create = networks.steps(new Change.Create(NET, TAKER, false), new FakePlanned());
+        List<Step> create = networks.steps(new Change.Create(NET, TAKER, false), new FakePlanContext());
         fleet.world.run(create);
 
-        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Seen.Present.class);
+        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Observed.Present.class);
         fleet.world.run(create);
         assertThat(fleet.swarmOf("a").objects("networks")).hasSize(1);
-        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanned()));
+        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
     @Test
     void one_that_was_begun_and_not_recorded_is_ours_and_one_that_was_never_begun_is_not() throws Exception {
-        engine("a").post(Route.to("/networks/create"), NetworkDocument.create(NET, TAKER, Fleet.OURS));
+        engine("a").post(ApiPath.to("/networks/create"), NetworkDocument.create(NET, TAKER, Fleet.OURS));
 
         assertThat(fleet.world.look(networks, NET, Optional.of(TAKER)))
-                .isEqualTo(new Seen.Foreign("a network front is there: skep did not make it"));
+                .isEqualTo(new Observed.Foreign("a network front is there: skep did not make it"));
         fleet.world.learned(NET, Entries.NONE);
-        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Seen.Present.class);
-        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanned()));
+        assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Observed.Present.class);
+        fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("networks")).isEmpty();
     }
 
@@ -189,15 +189,15 @@ class ConfigNetworkTest {
     }
 
     private void run(Change change) throws Exception {
-        fleet.world.run(type.steps(change, new FakePlanned()));
+        fleet.world.run(type.steps(change, new FakePlanContext()));
     }
 
-    private Seen look() throws Exception {
+    private Observed look() throws Exception {
         return fleet.world.look(type, LAN, Optional.of(SPEC));
     }
 
     private Object hostsSeen() throws Exception {
-        return ((Seen.Present) look()).values().get("hosts");
+        return ((Observed.Present) look()).values().get("hosts");
     }
 
     private EngineApi engine(String name) {
@@ -205,7 +205,7 @@ class ConfigNetworkTest {
     }
 
     private Optional<? extends JsonNode> there(String name) throws Exception {
-        return ConfigNetworks.find(Engines.look(fleet.world, Address.of("host", name)), "lan");
+        return ConfigNetworks.find(HostEngines.look(fleet.world, Address.of("host", name)), "lan");
     }
 
     private List<String> posts(String name) {

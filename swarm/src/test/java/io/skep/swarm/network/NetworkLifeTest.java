@@ -3,17 +3,17 @@ package io.skep.swarm.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakePlanContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class NetworkLifeTest {
 
     @Test
     void the_document_of_a_new_network() {
-        assertThat(Json.write(NetworkDocument.create(NET, SPEC, Fleet.OURS))).isEqualTo("""
+        assertThat(EngineJson.write(NetworkDocument.create(NET, SPEC, Fleet.OURS))).isEqualTo("""
                         {"Name":"showcase","CheckDuplicate":true,"Driver":"overlay","Attachable":true,\
                         "IPAM":{"Driver":"default","Config":[{"Subnet":"10.7.0.0/24","Gateway":"10.7.0.1"}]},\
                         "Options":{"com.docker.network.driver.mtu":"1400","encrypted":""},\
@@ -58,20 +58,20 @@ class NetworkLifeTest {
 
         assertThat(fleet.engine("a").writes().stream().filter("POST /networks/create"::equals))
                 .hasSize(1);
-        Seen seen = fleet.world.look(type, NET, Optional.of(SPEC));
-        assertThat(((Seen.Present) seen).values()).isEqualTo(SPEC);
+        Observed seen = fleet.world.look(type, NET, Optional.of(SPEC));
+        assertThat(((Observed.Present) seen).values()).isEqualTo(SPEC);
     }
 
     @Test
     void a_network_that_the_swarm_gives_no_addresses_fails_and_is_not_left() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
-        new EngineApi("a", fleet.engine("a")).post(Route.to("/networks/create"), Json.parse("""
+        new EngineApi("a", fleet.engine("a")).post(ApiPath.to("/networks/create"), EngineJson.parse("""
                 {"Name":"other","Driver":"overlay","IPAM":{"Config":[{"Subnet":"10.7.0.0/16"}]}}
                 """));
 
         assertThatThrownBy(() -> fleet.world.run(create())).hasMessageContaining("gives network showcase no addresses");
 
-        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
@@ -79,7 +79,7 @@ class NetworkLifeTest {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create());
         new EngineApi("a", fleet.engine("a"))
-                .post(Route.to("/networks/create"), Json.parse("{\"Name\":\"other\",\"Driver\":\"overlay\"}"));
+                .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"other\",\"Driver\":\"overlay\"}"));
 
         assertThat(type.ours(fleet.world)).singleElement().satisfies(owned -> {
             assertThat(owned.address()).isEqualTo(NET);
@@ -99,29 +99,29 @@ class NetworkLifeTest {
     void a_network_made_by_hand_can_be_taken_up_and_then_removed() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
-                .post(Route.to("/networks/create"), Json.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
+                .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
         int writes = fleet.engine("a").writes().size();
 
-        assertThat(fleet.world.adopt(type, NET, SPEC, "other")).isInstanceOf(Seen.Foreign.class);
-        Seen found = fleet.world.adopt(type, NET, SPEC, "showcase");
+        assertThat(fleet.world.adopt(type, NET, SPEC, "other")).isInstanceOf(Observed.Foreign.class);
+        Observed found = fleet.world.adopt(type, NET, SPEC, "showcase");
 
-        assertThat(found).isInstanceOf(Seen.Present.class).isEqualTo(fleet.world.look(type, NET, Optional.of(SPEC)));
+        assertThat(found).isInstanceOf(Observed.Present.class).isEqualTo(fleet.world.look(type, NET, Optional.of(SPEC)));
         assertThat(fleet.engine("a").writes()).hasSize(writes);
-        fleet.world.run(type.steps(new Change.Delete(NET, SPEC, "gone"), new FakePlanned()));
-        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Seen.Absent.class);
+        fleet.world.run(type.steps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext()));
+        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
     void a_network_of_another_state_cannot_be_taken_up_and_one_that_is_not_there_neither() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
-        assertThat(fleet.world.adopt(type, NET, SPEC, "showcase")).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.adopt(type, NET, SPEC, "showcase")).isInstanceOf(Observed.Absent.class);
         new EngineApi("a", fleet.engine("a"))
                 .post(
-                        Route.to("/networks/create"),
-                        Json.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\",\"Labels\":"
+                        ApiPath.to("/networks/create"),
+                        EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\",\"Labels\":"
                                 + "{\"io.skep.topology\":\"shop\",\"io.skep.lineage\":\"other\"}}"));
 
-        assertThat(fleet.world.adopt(type, NET, SPEC, "showcase")).isInstanceOf(Seen.Foreign.class);
+        assertThat(fleet.world.adopt(type, NET, SPEC, "showcase")).isInstanceOf(Observed.Foreign.class);
     }
 
     @Test
@@ -136,9 +136,9 @@ class NetworkLifeTest {
     void a_network_of_others_is_neither_taken_nor_removed() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
-                .post(Route.to("/networks/create"), Json.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
+                .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
 
-        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Seen.Foreign.class);
+        assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.world.run(create()))
                 .hasMessageContaining("A network showcase is in the swarm already: skep did not make it");
         fleet.world.run(delete());
@@ -152,10 +152,10 @@ class NetworkLifeTest {
         String id = Values.textOf(fleet.world.outputs(NET), "network_id").orElseThrow();
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
         engine.post(
-                Route.to("/services/create"),
-                Json.parse("{\"Name\":\"user\",\"TaskTemplate\":{\"Networks\":[{\"Target\":\"" + id
+                ApiPath.to("/services/create"),
+                EngineJson.parse("{\"Name\":\"user\",\"TaskTemplate\":{\"Networks\":[{\"Target\":\"" + id
                         + "\"}]},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
-        engine.list(Route.to("/tasks"));
+        engine.list(ApiPath.to("/tasks"));
         int[] pauses = {0};
         fleet.world.everyPause(() -> {
             if (++pauses[0] == 3) {
@@ -171,17 +171,17 @@ class NetworkLifeTest {
 
     private static void removeByHand(EngineApi engine) {
         try {
-            engine.delete(Route.to("/services", "user"));
+            engine.delete(ApiPath.to("/services", "user"));
         } catch (Exception broken) {
             throw new IllegalStateException(broken);
         }
     }
 
     private List<Step> create() {
-        return type.steps(new Change.Create(NET, SPEC, false), new FakePlanned());
+        return type.steps(new Change.Create(NET, SPEC, false), new FakePlanContext());
     }
 
     private List<Step> delete() {
-        return type.steps(new Change.Delete(NET, SPEC, "gone"), new FakePlanned());
+        return type.steps(new Change.Delete(NET, SPEC, "gone"), new FakePlanContext());
     }
 }

@@ -3,19 +3,19 @@ package io.skep.swarm.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakePlanContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ class NetworkOptionsTest {
         JsonNode document = NetworkDocument.create(NET, spec, Fleet.OURS);
 
         assertThat(document.path("EnableIPv6").asBoolean(false)).isTrue();
-        assertThat(Json.write(document.path("IPAM").path("Config")))
+        assertThat(EngineJson.write(document.path("IPAM").path("Config")))
                 .isEqualTo("[{\"Subnet\":\"10.8.0.0/24\",\"Gateway\":\"10.8.0.1\"},"
                         + "{\"Subnet\":\"10.7.0.0/24\",\"Gateway\":\"10.7.0.9\"},{\"Subnet\":\"fd00:7::/64\"}]");
         assertThat(made(spec).get("pool")).isEqualTo(spec.get("pool"));
@@ -61,7 +61,7 @@ class NetworkOptionsTest {
 
     @Test
     void the_mtu_is_an_attribute_however_it_is_written() throws Exception {
-        Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkCheck.MTU, "1400", "x", "y")));
+        Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU, "1400", "x", "y")));
         Entries settled = NetworkDocument.settled(option);
 
         assertThat(settled.get("mtu")).isEqualTo(Values.number(1400));
@@ -104,10 +104,10 @@ class NetworkOptionsTest {
 
         assertThat(fleet.swarmOf("a").ingress().orElseThrow().path("Name").asString(""))
                 .isEqualTo("mesh");
-        Entries seen = ((Seen.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
+        Entries seen = ((Observed.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
         assertThat(seen.get("ingress")).isEqualTo(Values.bool(true));
 
-        List<Step> removal = type.steps(new Change.Delete(NET, seen, "gone"), new FakePlanned());
+        List<Step> removal = type.steps(new Change.Delete(NET, seen, "gone"), new FakePlanContext());
         fleet.world.run(removal);
         fleet.world.run(removal);
         assertThat(fleet.swarmOf("a").ingress().orElseThrow().path("Name").asString(""))
@@ -119,8 +119,8 @@ class NetworkOptionsTest {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(
-                        Route.to("/services/create"),
-                        Json.parse("{\"Name\":\"web\",\"EndpointSpec\":{\"Ports\":[{\"TargetPort\":80}]}}"));
+                        ApiPath.to("/services/create"),
+                        EngineJson.parse("{\"Name\":\"web\",\"EndpointSpec\":{\"Ports\":[{\"TargetPort\":80}]}}"));
 
         assertThatThrownBy(() -> fleet.world.run(create(OVERLAY.with("ingress", Values.bool(true)))))
                 .hasMessageContaining("ingress network cannot be removed because service web depends on it");
@@ -130,11 +130,11 @@ class NetworkOptionsTest {
     private Entries made(Entries spec) throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(spec));
-        return ((Seen.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
+        return ((Observed.Present) fleet.world.look(type, NET, Optional.of(spec))).values();
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(NET, spec, false), new FakePlanned());
+        return type.steps(new Change.Create(NET, spec, false), new FakePlanContext());
     }
 
     private static Entries pool(String subnet) {

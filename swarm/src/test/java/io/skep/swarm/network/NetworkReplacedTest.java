@@ -3,16 +3,16 @@ package io.skep.swarm.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakePlanContext;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,10 +54,10 @@ class NetworkReplacedTest {
         Fleet fleet = replaced();
         service(fleet, List.of(id(fleet, FORMER)), true);
 
-        fleet.world.run(List.of(new LeaveFormerNetwork(NET)));
+        fleet.world.run(List.of(new LeaveDeposedNetwork(NET)));
 
         assertThat(attached(fleet)).containsExactly(id(fleet, NET));
-        assertThat(Json.write(fleet.swarmOf("a")
+        assertThat(EngineJson.write(fleet.swarmOf("a")
                         .objects("services")
                         .getFirst()
                         .path("Spec")
@@ -84,7 +84,7 @@ class NetworkReplacedTest {
         fleet.world.everyPause(
                 () -> fleet.swarmOf("a").byHand("services", "web", service -> state(service, "rollback_completed")));
 
-        assertThatThrownBy(() -> fleet.world.run(List.of(new LeaveFormerNetwork(NET))))
+        assertThatThrownBy(() -> fleet.world.run(List.of(new LeaveDeposedNetwork(NET))))
                 .hasMessageContaining(
                         "Service web did not leave the former network front, its update is rollback_completed");
     }
@@ -107,13 +107,13 @@ class NetworkReplacedTest {
         Entries before = spec().with("subnet", Values.text("10.7.0.0/24"));
         Change.Delete delete = new Change.Delete(NET, before, "it is made anew");
 
-        FakePlanned first = new FakePlanned().changes(new Change.Replace(NET, before, OPEN, List.of()));
+        FakePlanContext first = new FakePlanContext().changes(new Change.Replace(NET, before, OPEN, List.of()));
         assertThat(type.steps(delete, first)).containsExactly(new RemoveNetwork(NET));
-        FakePlanned left = new FakePlanned().wants(NET, OPEN);
-        assertThat(type.steps(delete, left)).containsExactly(new LeaveFormerNetwork(NET), new RemoveFormerNetwork(NET));
-        FakePlanned both = new FakePlanned()
+        FakePlanContext left = new FakePlanContext().wants(NET, OPEN);
+        assertThat(type.steps(delete, left)).containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
+        FakePlanContext both = new FakePlanContext()
                 .changes(new Change.Replace(NET, before.with("subnet", Values.text("10.8.0.0/24")), OPEN, List.of()));
-        assertThat(type.steps(delete, both)).containsExactly(new LeaveFormerNetwork(NET), new RemoveFormerNetwork(NET));
+        assertThat(type.steps(delete, both)).containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
     }
 
     /** The former one is recorded as such, and the new one is made. */
@@ -126,11 +126,11 @@ class NetworkReplacedTest {
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(NET, spec, false), new FakePlanned());
+        return type.steps(new Change.Create(NET, spec, false), new FakePlanContext());
     }
 
     private List<Step> removal(Entries before) {
-        return type.steps(new Change.Delete(NET, before, "another was made"), new FakePlanned().wants(NET, OPEN));
+        return type.steps(new Change.Delete(NET, before, "another was made"), new FakePlanContext().wants(NET, OPEN));
     }
 
     private static void state(ObjectNode service, String state) {
@@ -138,7 +138,7 @@ class NetworkReplacedTest {
     }
 
     private static void service(Fleet fleet, List<String> networks, boolean ours) throws Exception {
-        ObjectNode spec = Json.object().put("Name", "web");
+        ObjectNode spec = EngineJson.object().put("Name", "web");
         ObjectNode labels = spec.putObject("Labels");
         if (ours) {
             labels.put("io.skep.topology", Fleet.OURS.topology())
@@ -152,7 +152,7 @@ class NetworkReplacedTest {
                 .putArray("Aliases")
                 .add("shop"));
         spec.putObject("Mode").putObject("Replicated").put("Replicas", 2);
-        new EngineApi("a", fleet.engine("a")).post(Route.to("/services/create"), spec);
+        new EngineApi("a", fleet.engine("a")).post(ApiPath.to("/services/create"), spec);
     }
 
     private static List<String> attached(Fleet fleet) {

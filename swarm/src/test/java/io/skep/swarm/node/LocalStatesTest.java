@@ -3,20 +3,25 @@ package io.skep.swarm.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Command;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.resource.Target;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.Replan;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.membership.CheckUnlockKey;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.LeaveSwarm;
+import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +97,7 @@ class LocalStatesTest {
         List.of("a", "b", "c").forEach(name -> fleet.engine(name).restart());
         assertThat(fleet.world.look(fleet.node, B, Optional.of(UNLOCKED)))
                 .isInstanceOfSatisfying(
-                        Seen.Unreachable.class, seen -> assertThat(seen.why()).contains("type skep swarm unlock"));
+                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("type skep swarm unlock"));
     }
 
     @Test
@@ -101,15 +106,15 @@ class LocalStatesTest {
         fleet.engine("b").restart();
         assertThat(fleet.look(B, "manager"))
                 .isInstanceOfSatisfying(
-                        Seen.Unreachable.class, seen -> assertThat(seen.why()).contains("write autolock = true"));
+                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("write autolock = true"));
     }
 
     @Test
     void a_locked_manager_can_be_destroyed_and_unlocked_by_a_topology_that_turns_autolock_off() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
-        Target gone = new Target(B, Optional.empty(), Optional.of(MANAGER), fleet.world.outputs(B));
-        assertThat(fleet.node.look(fleet.world, gone)).isInstanceOf(Seen.Present.class);
+        RefreshTarget gone = new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.world.outputs(B));
+        assertThat(fleet.node.look(fleet.world, gone)).isInstanceOf(Observed.Present.class);
 
         Replan b = new Replan(fleet.world, fleet.node, B, UNLOCKED);
         b.to(MANAGER);
@@ -121,7 +126,7 @@ class LocalStatesTest {
     void nobody_is_asked_for_the_key_before_an_engine_that_is_down_is_started() {
         Address engine = Address.of("engine", "b");
         Change.Update node = new Change.Update(B, UNLOCKED, UNLOCKED, List.of());
-        FakePlanned silent = Fleet.staying().saw(Cluster.ADDRESS, new Seen.Unreachable("no manager answers"));
+        FakePlanContext silent = Fleet.staying().saw(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
         assertThat(new NodeType().before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
@@ -140,7 +145,7 @@ class LocalStatesTest {
         assertThat(node.following(MANAGER, engine)).isEmpty();
         assertThat(node.following(UNLOCKED, new Change.NoOp(Address.of("engine", "b"))))
                 .isEmpty();
-        Seen swarm = new Seen.Present(Entries.NONE.with("autolock", Values.bool(true)), Entries.NONE);
+        Observed swarm = new Observed.Present(Entries.NONE.with("autolock", Values.bool(true)), Entries.NONE);
         assertThat(node.steps(
                         new Change.Update(B, UNLOCKED, UNLOCKED, following),
                         Fleet.staying().saw(Cluster.ADDRESS, swarm)))
@@ -210,7 +215,7 @@ class LocalStatesTest {
         Fleet fleet = three();
         fleet.world.with("b", "10.0.0.77", fleet.engine("b"));
         Command ask = Command.reading("ip", "-o", "addr", "show");
-        fleet.engine("b").answers(ask, new Output(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
+        fleet.engine("b").answers(ask, new CommandResult(0, "2: eth0    inet 10.0.0.77/24 scope global eth0\n", ""));
 
         Replan b = new Replan(fleet.world, fleet.node, B, MANAGER);
         assertThat(b.differences(MANAGER))
@@ -233,7 +238,7 @@ class LocalStatesTest {
         fleet.engine("b")
                 .answers(
                         ask,
-                        new Output(
+                        new CommandResult(
                                 0,
                                 "2: eth0    inet 10.0.0.11/24 scope global eth0\n3: eth1    inet 198.51.100.7/24 scope"
                                         + " global eth1\n",
@@ -270,7 +275,7 @@ class LocalStatesTest {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager");
         String before = fleet.swarmOf("a").token("worker");
         Entries worker = Fleet.spec("worker");
-        FakePlanned planned = new FakePlanned()
+        FakePlanContext planned = new FakePlanContext()
                 .wants(Cluster.ADDRESS, Entries.NONE.with("rotate_after_join", Values.bool(true)))
                 .wants(B, worker)
                 .wants(C, worker)

@@ -4,21 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.apply.Ownership;
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.InitSwarm;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.fake.FakeEngine;
-import io.skep.swarm.fake.FakePlanned;
-import io.skep.swarm.fake.FakeWorld;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.fake.FakeSwarmContext;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.node.membership.ApplyNodeSettings;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.IdentifyNode;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.RemoveBrokenJoin;
+import io.skep.swarm.node.membership.RemoveNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +42,8 @@ class NodeLifeTest {
 
     @Test
     void a_node_that_a_broken_off_run_made_a_manager_is_demoted_where_it_is_to_be_a_worker() {
-        FakePlanned planned =
-                Fleet.staying().saw(Fleet.node("a"), new Seen.Present(Fleet.spec("manager"), Entries.NONE));
+        FakePlanContext planned =
+                Fleet.staying().saw(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
 
         assertThat(new NodeType().steps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planned))
                 .extracting(step -> step.getClass().getSimpleName())
@@ -96,7 +105,7 @@ class NodeLifeTest {
     void a_token_of_another_authority_is_refused_without_quoting_it() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         Entries tampered = fleet.world.outputs(Cluster.ADDRESS).with("ca_digest", Values.text("0".repeat(50)));
-        FakeWorld world = new FakeWorld(Fleet.OURS) {
+        FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS) {
             @Override
             public Entries outputs(Address address) {
                 return address.equals(Cluster.ADDRESS) ? tampered : super.outputs(address);
@@ -116,7 +125,7 @@ class NodeLifeTest {
     @Test
     void a_node_is_seen_with_what_was_asked_for() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
-        Seen.Present seen = (Seen.Present) fleet.look(B, "worker");
+        Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
         assertThat(seen.values()).isEqualTo(Fleet.spec("worker"));
         assertThat(Values.textOf(seen.outputs(), "address")).contains("10.0.0.11");
         assertThat(Values.textOf(seen.outputs(), "hostname")).contains("b");
@@ -134,7 +143,7 @@ class NodeLifeTest {
                                 .put("size", "huge")
                                 .put("theirs", "1")
                                 .put("old", "x"));
-        Entries before = ((Seen.Present) fleet.look(A, "manager")).values();
+        Entries before = ((Observed.Present) fleet.look(A, "manager")).values();
         assertThat(Values.textMapOf(before, "labels")).isEqualTo(Map.of("size", "huge", "theirs", "1", "old", "x"));
 
         List<Difference> differences =
@@ -142,7 +151,7 @@ class NodeLifeTest {
         fleet.world.run(
                 fleet.node.steps(new Change.Update(A, before, Fleet.spec("manager"), differences), Fleet.staying()));
 
-        Entries after = ((Seen.Present) fleet.look(A, "manager")).values();
+        Entries after = ((Observed.Present) fleet.look(A, "manager")).values();
         assertThat(Values.textMapOf(after, "labels")).isEqualTo(Map.of("size", "small", "theirs", "1"));
     }
 
@@ -160,7 +169,7 @@ class NodeLifeTest {
                                 fleet.engine("a").writes().size() - 2,
                                 fleet.engine("a").writes().size()))
                 .containsExactly("POST /nodes/" + id + "/update", "DELETE /nodes/" + id);
-        assertThat(fleet.look(B, "worker")).isEqualTo(new Seen.Absent());
+        assertThat(fleet.look(B, "worker")).isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -185,7 +194,7 @@ class NodeLifeTest {
     void a_join_that_was_broken_off_and_is_pending_is_waited_for() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.engine("b").member().inTrouble("pending", "");
-        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Seen.Absent());
+        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
 
         fleet.world.everyPause(() -> fleet.engine("b").member().inTrouble("inactive", ""));
         fleet.world.run(fleet.join(B, "worker"));
@@ -196,7 +205,7 @@ class NodeLifeTest {
     void a_join_that_was_broken_off_and_failed_is_left_by_force_and_made_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.engine("b").member().inTrouble("error", "context deadline exceeded");
-        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Seen.Absent());
+        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
 
         fleet.world.run(fleet.join(B, "worker"));
         assertThat(fleet.engine("b").writes()).containsExactly("POST /swarm/leave", "POST /swarm/join");
@@ -217,7 +226,7 @@ class NodeLifeTest {
         fleet.engine("b").silence();
         fleet.world.vanish("b");
 
-        Seen.Present seen = (Seen.Present) fleet.look(B, "worker");
+        Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
         assertThat(Values.boolOf(seen.values(), "joined")).contains(false);
         fleet.world.run(fleet.removal(B, "worker"));
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(1);
@@ -227,7 +236,7 @@ class NodeLifeTest {
     void a_host_that_does_not_answer_proves_nothing_about_its_node() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.silence("b");
-        Seen.Present seen = (Seen.Present) fleet.look(B, "worker");
+        Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
         assertThat(Values.boolOf(seen.values(), "joined")).contains(true);
     }
 
@@ -236,7 +245,7 @@ class NodeLifeTest {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String old = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.engine("b").member().become("inactive", "", null);
-        Seen.Present seen = (Seen.Present) fleet.look(B, "worker");
+        Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
 
         fleet.world.run(fleet.node.steps(
                 new Change.Replace(B, seen.values(), Fleet.spec("worker"), List.of()), Fleet.staying()));
@@ -244,7 +253,7 @@ class NodeLifeTest {
         assertThat(fleet.swarmOf("a").objects("nodes"))
                 .hasSize(2)
                 .noneMatch(node -> node.path("ID").asString("").equals(old));
-        assertThat(((Seen.Present) fleet.look(B, "worker")).values()).isEqualTo(Fleet.spec("worker"));
+        assertThat(((Observed.Present) fleet.look(B, "worker")).values()).isEqualTo(Fleet.spec("worker"));
     }
 
     @Test
@@ -255,7 +264,7 @@ class NodeLifeTest {
         fleet.world.run(List.of(new RemoveNode(B)));
         fleet.engine("b").wake();
 
-        assertThat(((Seen.Present) fleet.look(B, "worker")).values().get("joined"))
+        assertThat(((Observed.Present) fleet.look(B, "worker")).values().get("joined"))
                 .isEqualTo(Values.bool(false));
         fleet.world.run(fleet.removal(B, "worker"));
         assertThat(fleet.engine("b").member().state()).isEqualTo("inactive");
@@ -267,13 +276,13 @@ class NodeLifeTest {
     @Test
     void a_host_in_a_swarm_of_others_is_foreign_and_is_not_touched() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
-        FakeWorld theirs = new FakeWorld(new Ownership("theirs", "another")).with("b", "10.0.0.11", fleet.engine("b"));
+        FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("b", "10.0.0.11", fleet.engine("b"));
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, B.as("host"), Entries.NONE, Entries.NONE)));
         int before = fleet.engine("b").writes().size();
 
         assertThat(fleet.world.look(fleet.node, B, Optional.empty()))
                 .isInstanceOfSatisfying(
-                        Seen.Foreign.class,
+                        Observed.Foreign.class,
                         foreign -> assertThat(foreign.why()).contains("b is in a swarm that skep did not make"));
         assertThatThrownBy(() -> fleet.world.run(fleet.join(B, "worker")))
                 .hasMessageContaining("docker swarm leave --force");
@@ -289,11 +298,11 @@ class NodeLifeTest {
         fleet.engine("b").wake();
         assertThat(fleet.engine("b").member().state()).isEqualTo("active");
 
-        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Seen.Absent());
+        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
         fleet.world.run(fleet.join(B, "worker"));
 
         assertThat(fleet.engine("b").writes()).endsWith("POST /swarm/leave", "POST /swarm/join");
-        assertThat(fleet.look(B, "worker")).isInstanceOf(Seen.Present.class);
+        assertThat(fleet.look(B, "worker")).isInstanceOf(Observed.Present.class);
     }
 
     @Test
@@ -305,7 +314,7 @@ class NodeLifeTest {
         fleet.world.run(fleet.role(B, "manager", "worker"));
         fleet.engine("c").wake();
 
-        assertThat(fleet.world.look(fleet.node, C, Optional.empty())).isEqualTo(new Seen.Absent());
+        assertThat(fleet.world.look(fleet.node, C, Optional.empty())).isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -313,8 +322,8 @@ class NodeLifeTest {
         Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.engine("b").silence();
 
-        Seen seen = fleet.look(B, "worker");
-        assertThat(seen).isEqualTo(new Seen.Absent("its entry among the nodes"));
+        Observed seen = fleet.look(B, "worker");
+        assertThat(seen).isEqualTo(new Observed.Absent("its entry among the nodes"));
         List<Step> steps = fleet.node.steps(
                 new Change.Delete(B, Fleet.spec("worker"), "gone"),
                 Fleet.staying().saw(B, seen));
@@ -322,7 +331,7 @@ class NodeLifeTest {
         fleet.world.run(steps);
 
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(1);
-        assertThat(fleet.look(B, "worker")).isEqualTo(new Seen.Absent());
+        assertThat(fleet.look(B, "worker")).isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -331,7 +340,7 @@ class NodeLifeTest {
         fleet.engine("b").silence();
         fleet.swarmOf("a").forgetStates(5);
 
-        assertThat(fleet.look(B, "worker")).isEqualTo(new Seen.Absent("its entry among the nodes"));
+        assertThat(fleet.look(B, "worker")).isEqualTo(new Observed.Absent("its entry among the nodes"));
         fleet.world.run(List.of(new RemoveBrokenJoin(B)));
 
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(1);
@@ -381,14 +390,14 @@ class NodeLifeTest {
     @Test
     void one_that_came_unrecorded_is_recognised_or_demoted_before_its_engine_is_changed() {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
-        FakePlanned planned = Fleet.staying().changes(new Change.Create(A, Fleet.spec("manager"), true));
+        FakePlanContext planned = Fleet.staying().changes(new Change.Create(A, Fleet.spec("manager"), true));
         NodeType node = new NodeType();
 
         assertThat(node.before(
                         new Change.Update(A, Fleet.spec("manager"), Fleet.spec("manager"), List.of()),
                         engine,
                         planned.changes(engine)))
-                .containsExactly(new RecogniseNode(A));
+                .containsExactly(new IdentifyNode(A));
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
         assertThat(node.before(demotion, engine, planned)).containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
         assertThat(node.before(
@@ -400,14 +409,14 @@ class NodeLifeTest {
     void a_worker_of_managers_that_are_not_ours_is_foreign() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         Fleet theirs = new Fleet("x");
-        FakeWorld world = new FakeWorld(new Ownership("theirs", "another"))
+        FakeSwarmContext world = new FakeSwarmContext(new Ownership("theirs", "another"))
                 .with("x", "10.9.9.9", new FakeEngine("x", "10.9.9.9"))
                 .with("b", "10.0.0.11", fleet.engine("b"));
         world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "x"), Entries.NONE, Entries.NONE)));
         world.run(theirs.join(Fleet.node("x"), "manager"));
         world.run(theirs.join(B, "worker"));
 
-        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isInstanceOf(Seen.Foreign.class);
+        assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isInstanceOf(Observed.Foreign.class);
     }
 
     @Test
@@ -422,13 +431,13 @@ class NodeLifeTest {
     void without_any_manager_that_answers_a_recorded_node_is_unreachable() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.silence("a");
-        assertThat(fleet.look(B, "worker")).isInstanceOf(Seen.Unreachable.class);
+        assertThat(fleet.look(B, "worker")).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
     void on_a_fresh_host_a_node_is_absent_without_asking_anybody() throws Exception {
         Fleet fleet = new Fleet("a");
-        assertThat(fleet.world.look(fleet.node, C, Optional.empty())).isEqualTo(new Seen.Absent());
+        assertThat(fleet.world.look(fleet.node, C, Optional.empty())).isEqualTo(new Observed.Absent());
     }
 
     @Test
@@ -437,7 +446,7 @@ class NodeLifeTest {
         fleet.engine("a").silence();
         fleet.world.run(List.of(new ApplyNodeSettings(
                 C, Fleet.spec("manager").with("availability", Values.text("pause")), Entries.NONE)));
-        assertThat(Values.textOf(((Seen.Present) fleet.look(C, "manager")).values(), "availability"))
+        assertThat(Values.textOf(((Observed.Present) fleet.look(C, "manager")).values(), "availability"))
                 .contains("pause");
     }
 
@@ -447,7 +456,7 @@ class NodeLifeTest {
         for (String member : List.of("b=worker", "a=manager")) {
             fleet.world.run(fleet.node.steps(
                     new Change.Delete(Fleet.node(member), Fleet.spec(member.split("=", 2)[1]), "destroy"),
-                    new FakePlanned()));
+                    new FakePlanContext()));
         }
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
         assertThat(fleet.engine("b").member().state()).isEqualTo("inactive");
@@ -456,13 +465,13 @@ class NodeLifeTest {
     @Test
     void a_swarm_with_services_of_others_is_not_ended() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
-        new io.skep.swarm.engineapi.EngineApi("a", fleet.engine("a"))
+        new EngineApi("a", fleet.engine("a"))
                 .post(
-                        new io.skep.swarm.engineapi.Route("/services/create"),
-                        io.skep.swarm.engineapi.Json.parse(
+                        new ApiPath("/services/create"),
+                        EngineJson.parse(
                                 "{\"Name\":\"theirs\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\"}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
         assertThatThrownBy(() -> fleet.world.run(
-                        fleet.node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanned())))
+                        fleet.node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext())))
                 .hasMessageContaining("services that skep neither made nor took up run in it: theirs");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
     }
@@ -471,12 +480,12 @@ class NodeLifeTest {
     void a_swarm_whose_services_were_all_taken_up_is_ended() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String id = fleet.swarmOf("a")
-                .makeByHand("services", io.skep.swarm.engineapi.Json.object().put("Name", "taken"));
+                .makeByHand("services", EngineJson.object().put("Name", "taken"));
         fleet.world.learned(
                 Address.of("service", "taken"),
                 Entries.NONE.with("service_id", Values.text(id)).with("imported", Values.bool(true)));
 
-        fleet.world.run(fleet.node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanned()));
+        fleet.world.run(fleet.node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext()));
 
         assertThat(fleet.engine("a").member().state()).isEqualTo("inactive");
     }

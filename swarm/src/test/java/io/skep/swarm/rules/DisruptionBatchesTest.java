@@ -2,19 +2,20 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.node.drain.CheckUpgraded;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class DisruptionBatchesTest {
 
     private static final NodeType TYPE = new NodeType();
     private final HandGraph graph = new HandGraph();
-    private final FakePlanned planned = new FakePlanned();
+    private final FakePlanContext planned = new FakePlanContext();
 
     @Test
     void workers_go_one_after_the_other_and_managers_after_them() {
@@ -44,7 +45,7 @@ class DisruptionBatchesTest {
     void the_manager_that_the_swarm_began_on_is_the_last() {
         upgrades("a=manager", "b=manager", "c=manager");
         planned.saw(
-                Cluster.ADDRESS, new Seen.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
+                Cluster.ADDRESS, new Observed.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
 
         ruled();
 
@@ -84,7 +85,7 @@ class DisruptionBatchesTest {
     void a_node_that_an_earlier_run_left_is_checked_before_any_other_is_drained() {
         Address left = Fleet.node("z");
         planned.wants(left, Fleet.spec("worker"));
-        graph.with(List.of(new io.skep.swarm.node.CheckUpgraded(left, "")));
+        graph.with(List.of(new CheckUpgraded(left, "")));
         upgrades("a=manager", "b=worker");
 
         ruled();
@@ -148,7 +149,7 @@ class DisruptionBatchesTest {
                         Entries.NONE.with("version", Values.text(after)),
                         List.of(version())));
 
-        assertThat(graph.ruledBy(planned, new EncryptedOverlaysCarry()))
+        assertThat(graph.ruledBy(planned, new EncryptedOverlayCompatibility()))
                 .hasSize(warnings)
                 .allSatisfy(said -> assertThat(said.detail()).contains("network.front", "Docker Engine 29", "a is"));
     }
@@ -200,8 +201,8 @@ class DisruptionBatchesTest {
 
     private void upgrade(Address node, String role) {
         planned.wants(node, Fleet.spec(role))
-                .saw(node, new Seen.Present(Fleet.spec(role), Entries.NONE))
-                .saw(node.as("host"), new Seen.Present(Entries.NONE, Entries.NONE))
+                .saw(node, new Observed.Present(Fleet.spec(role), Entries.NONE))
+                .saw(node.as("host"), new Observed.Present(Entries.NONE, Entries.NONE))
                 .changes(update(node.as("engine"), version()));
         List<Step> steps =
                 new ArrayList<>(TYPE.before(nodeUpdate(node, role), planned.change(node.as("engine")), planned));
@@ -235,7 +236,7 @@ class DisruptionBatchesTest {
         }
 
         @Override
-        public Entries run(World world) {
+        public Entries run(ApplyContext world) {
             return Entries.NONE;
         }
     }

@@ -1,11 +1,11 @@
 package io.skep.swarm.rules;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.plan.OrderRule;
-import io.skep.plans.plan.StepGraph;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Planned;
-import io.skep.plans.text.Diagnostic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +34,7 @@ final class HandGraph implements StepGraph {
         return this;
     }
 
-    List<Diagnostic> ruledBy(Planned planned, OrderRule... rules) {
+    List<Diagnostic> ruledBy(PlanContext planned, OrderRule... rules) {
         List<Diagnostic> found = new ArrayList<>();
         for (OrderRule rule : rules) {
             found.addAll(rule.order(this, planned));

@@ -2,24 +2,24 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.fake.FakePlanned;
-import io.skep.swarm.node.DemoteNode;
-import io.skep.swarm.node.JoinNode;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
-import io.skep.swarm.node.RemoveNode;
-import io.skep.swarm.node.RotateJoinTokens;
-import io.skep.swarm.node.UnlockNode;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.JoinNode;
+import io.skep.swarm.node.membership.RemoveNode;
+import io.skep.swarm.node.membership.RotateJoinTokens;
+import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -44,14 +44,14 @@ class LockedManagersTest {
         }
 
         @Override
-        public Entries run(World world) {
+        public Entries run(ApplyContext world) {
             return Entries.NONE;
         }
     }
 
     @Test
     void a_manager_whose_engine_restarted_is_unlocked_before_the_next_ones_engine_restarts() {
-        FakePlanned planned = new FakePlanned();
+        FakePlanContext planned = new FakePlanContext();
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c")) {
             Address engine = Address.of("engine", name);
@@ -67,17 +67,17 @@ class LockedManagersTest {
 
     @Test
     void a_locked_manager_does_not_count_until_it_is_unlocked_and_no_other_goes_before() {
-        Seen.Present locked = new Seen.Present(MANAGER.with("locked", Values.bool(true)), Entries.NONE);
-        FakePlanned planned = new FakePlanned()
+        Observed.Present locked = new Observed.Present(MANAGER.with("locked", Values.bool(true)), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext()
                 .saw(Fleet.node("a"), locked)
-                .saw(Address.of("host", "a"), new Seen.Present(Entries.NONE, Entries.NONE));
+                .saw(Address.of("host", "a"), new Observed.Present(Entries.NONE, Entries.NONE));
         HandGraph graph = new HandGraph()
                 .with(List.of(new UnlockNode(Fleet.node("b"))))
                 .with(List.of(
                         new DemoteNode(Fleet.node("a"), DemoteNode.SWARM_STAYS), new RemoveNode(Fleet.node("a"))));
         graph.ruledBy(planned, new KeepQuorum());
 
-        assertThat(Majority.answers(planned, Fleet.node("a"))).isFalse();
+        assertThat(PlannedQuorum.answers(planned, Fleet.node("a"))).isFalse();
         assertThat(graph.ordered("node.b:UnlockNode", "node.a:DemoteNode")).isTrue();
     }
 
@@ -86,7 +86,7 @@ class LockedManagersTest {
         HandGraph graph = new HandGraph()
                 .with(List.of(new JoinNode(Fleet.node("b"), MANAGER)))
                 .with(List.of(new JoinNode(Fleet.node("c"), MANAGER), new RotateJoinTokens(Fleet.node("c"))));
-        graph.ruledBy(new FakePlanned(), new TokensAfterJoins());
+        graph.ruledBy(new FakePlanContext(), new TokensAfterJoins());
 
         assertThat(graph.ordered("node.b:JoinNode", "node.c:RotateJoinTokens")).isTrue();
     }
@@ -95,7 +95,7 @@ class LockedManagersTest {
     void managers_with_changed_addresses_are_replaced_one_after_the_other() {
         NodeType type = new NodeType();
         HandGraph graph = new HandGraph();
-        FakePlanned planned = Fleet.staying();
+        FakePlanContext planned = Fleet.staying();
         for (String name : List.of("a", "b", "c")) {
             Change replaced = new Change.Replace(Fleet.node(name), MANAGER, MANAGER, List.of());
             planned.wants(Fleet.node(name), MANAGER).changes(replaced);

@@ -2,18 +2,18 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.SwarmType;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.NodeType;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class OutageTest {
     private static final Entries RUNS = Entries.NONE.with("restarted_by", Values.texts(List.of("memory")));
 
     private final HandGraph graph = new HandGraph();
-    private final FakePlanned planned = new FakePlanned();
+    private final FakePlanContext planned = new FakePlanContext();
 
     @Test
     void engines_of_workers_whose_nodes_are_left_out_go_in_batches_all_the_same() {
@@ -113,7 +113,7 @@ class OutageTest {
                 .with(TYPE.steps(new Change.Create(Fleet.node("b"), Fleet.spec("worker"), false), planned))
                 .with(new SwarmType().steps(swarm, planned));
 
-        graph.ruledBy(planned, new SettingsBetweenNodes());
+        graph.ruledBy(planned, new SettingsAfterNodes());
 
         assertThat(TYPE.waitsFor(engine)).isTrue();
         assertThat(TYPE.waitsFor(swarm)).isFalse();
@@ -124,7 +124,7 @@ class OutageTest {
     }
 
     private void there(String name, String role) {
-        Seen.Present there = new Seen.Present(Fleet.spec(role), Entries.NONE);
+        Observed.Present there = new Observed.Present(Fleet.spec(role), Entries.NONE);
         planned.wants(Fleet.node(name), Fleet.spec(role))
                 .saw(Fleet.node(name), there)
                 .saw(host(name), there);
@@ -155,7 +155,7 @@ class OutageTest {
         }
 
         @Override
-        default Entries run(World world) {
+        default Entries run(ApplyContext world) {
             return Entries.NONE;
         }
     }

@@ -2,27 +2,27 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.apply.Step;
-import io.skep.plans.apply.World;
-import io.skep.plans.plan.OrderRule;
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Severity;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
 import io.skep.swarm.SwarmTypes;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.cluster.EndSwarm;
+import io.skep.swarm.cluster.DissolveSwarm;
 import io.skep.swarm.cluster.InitSwarm;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.NetworkType;
-import io.skep.swarm.node.DemoteNode;
-import io.skep.swarm.node.JoinNode;
 import io.skep.swarm.node.NodeType;
+import io.skep.swarm.node.membership.DemoteNode;
+import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.service.ServiceType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,12 +73,12 @@ class RulesTest {
 
     @Test
     void managers_that_do_not_answer_go_first() {
-        Seen.Present there = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
-        FakePlanned planned = staying()
+        Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = staying()
                 .saw(A, there)
                 .saw(A.as("host"), there)
                 .saw(B, there)
-                .saw(B.as("host"), new Seen.Unreachable("b does not answer"));
+                .saw(B.as("host"), new Observed.Unreachable("b does not answer"));
         HandGraph graph = new HandGraph().with(removal(A, "manager")).with(removal(B, "manager"));
         graph.ruledBy(planned, new KeepQuorum());
         assertThat(graph.ordered("node.b:RemoveNode", "node.a:DemoteNode")).isTrue();
@@ -103,7 +103,7 @@ class RulesTest {
     @ParameterizedTest
     @CsvSource({"1, ''", "2, An even number of managers", "3, ''", "4, An even number of managers"})
     void an_even_number_of_managers_is_warned_of(int managers, String summary) {
-        FakePlanned planned = new FakePlanned();
+        FakePlanContext planned = new FakePlanContext();
         for (int index = 0; index < managers; index++) {
             planned.wants(Address.of("node", "m" + index), Fleet.spec("manager"));
         }
@@ -115,8 +115,8 @@ class RulesTest {
 
     @Test
     void workers_or_services_without_a_manager_are_refused() {
-        for (FakePlanned planned :
-                List.of(new FakePlanned().wants(A, Fleet.spec("worker")), new FakePlanned().wants(WEB, Entries.NONE))) {
+        for (FakePlanContext planned :
+                List.of(new FakePlanContext().wants(A, Fleet.spec("worker")), new FakePlanContext().wants(WEB, Entries.NONE))) {
             assertThat(new HandGraph().ruledBy(planned, new KeepQuorum()))
                     .singleElement()
                     .satisfies(each -> {
@@ -125,7 +125,7 @@ class RulesTest {
                                 .contains("Write swarm { role = \"manager\" } in the block of one host.");
                     });
         }
-        assertThat(new HandGraph().ruledBy(new FakePlanned(), new KeepQuorum())).isEmpty();
+        assertThat(new HandGraph().ruledBy(new FakePlanContext(), new KeepQuorum())).isEmpty();
     }
 
     @Test
@@ -146,7 +146,7 @@ class RulesTest {
 
     @Test
     void everything_ends_from_the_top() {
-        FakePlanned ending = new FakePlanned();
+        FakePlanContext ending = new FakePlanContext();
         HandGraph graph = new HandGraph()
                 .with(node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), ending))
                 .with(node.steps(new Change.Delete(B, Fleet.spec("worker"), "destroy"), ending))
@@ -169,9 +169,9 @@ class RulesTest {
 
     @Test
     void the_swarm_itself_ends_when_every_node_has_gone() {
-        FakePlanned ending = new FakePlanned();
+        FakePlanContext ending = new FakePlanContext();
         HandGraph graph = new HandGraph()
-                .with(List.of(new EndSwarm(Cluster.ADDRESS)))
+                .with(List.of(new DissolveSwarm(Cluster.ADDRESS)))
                 .with(node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), ending))
                 .with(new ServiceType().steps(new Change.Delete(WEB, Entries.NONE, "destroy"), ending));
         Address engine = Address.of("engine", "a");
@@ -196,7 +196,7 @@ class RulesTest {
 
     @Test
     void engines_of_managers_change_one_at_a_time_and_those_of_workers_together() {
-        FakePlanned planned = staying();
+        FakePlanContext planned = staying();
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c", "d")) {
             Address engine = Address.of("engine", name);
@@ -216,13 +216,13 @@ class RulesTest {
     @CsvSource({"abc, '', ''", "abc, c, ERROR", "a, '', WARNING"})
     void an_engine_of_a_manager_is_changed_only_while_the_others_are_a_majority(
             String managers, String silent, String severity) {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present there = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         for (int at = 0; at < managers.length(); at++) {
             String name = managers.substring(at, at + 1);
             planned.wants(Fleet.node(name), Fleet.spec("manager")).saw(Fleet.node(name), there);
             planned.saw(
-                    Address.of("host", name), name.equals(silent) ? new Seen.Unreachable("does not answer") : there);
+                    Address.of("host", name), name.equals(silent) ? new Observed.Unreachable("does not answer") : there);
         }
         Address engine = Address.of("engine", "a");
         planned.changes(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
@@ -234,13 +234,13 @@ class RulesTest {
 
     @Test
     void managers_that_come_back_do_so_before_engines_that_could_not_be_changed_without_them() {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present there = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
-        Seen.Present ghost = new Seen.Present(Fleet.spec("manager").with("joined", Values.bool(false)), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
+        Observed.Present ghost = new Observed.Present(Fleet.spec("manager").with("joined", Values.bool(false)), Entries.NONE);
         for (String name : List.of("a", "b", "c")) {
             planned.wants(Fleet.node(name), Fleet.spec("manager"))
                     .saw(Fleet.node(name), name.equals("c") ? ghost : there)
-                    .saw(Address.of("host", name), name.equals("c") ? new Seen.Absent() : there);
+                    .saw(Address.of("host", name), name.equals("c") ? new Observed.Absent() : there);
         }
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b")) {
@@ -259,12 +259,12 @@ class RulesTest {
 
     @Test
     void one_that_becomes_a_manager_has_its_engine_changed_before_and_the_others_after() {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present manager = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present manager = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c")) {
             planned.wants(Fleet.node(name), Fleet.spec("manager"))
-                    .saw(Fleet.node(name), name.equals("c") ? new Seen.Absent() : manager)
+                    .saw(Fleet.node(name), name.equals("c") ? new Observed.Absent() : manager)
                     .saw(Address.of("host", name), manager);
             Address engine = Address.of("engine", name);
             planned.changes(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
@@ -283,12 +283,12 @@ class RulesTest {
 
     @Test
     void one_that_is_a_manager_already_though_unrecorded_waits_with_its_engine_for_those_that_come() {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present manager = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present manager = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c")) {
             planned.wants(Fleet.node(name), Fleet.spec("manager"))
-                    .saw(Fleet.node(name), name.equals("c") ? new Seen.Absent() : manager)
+                    .saw(Fleet.node(name), name.equals("c") ? new Observed.Absent() : manager)
                     .saw(Address.of("host", name), manager);
             Address engine = Address.of("engine", name);
             planned.changes(new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()));
@@ -308,8 +308,8 @@ class RulesTest {
 
     @Test
     void a_manager_that_goes_is_one_while_engines_are_changed() {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present there = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         for (String name : List.of("a", "b", "c")) {
             planned.saw(Fleet.node(name), there).saw(Address.of("host", name), there);
         }
@@ -327,8 +327,8 @@ class RulesTest {
 
     @Test
     void where_two_managers_are_too_few_the_one_that_goes_does_so_before_the_engine_of_the_other_is_changed() {
-        FakePlanned planned = new FakePlanned();
-        Seen.Present there = new Seen.Present(Fleet.spec("manager"), Entries.NONE);
+        FakePlanContext planned = new FakePlanContext();
+        Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         for (String name : List.of("a", "b")) {
             planned.saw(Fleet.node(name), there).saw(Address.of("host", name), there);
         }
@@ -359,14 +359,14 @@ class RulesTest {
     @Test
     void a_swarm_is_not_made_anew() {
         Difference subnet = new Difference("subnet_size", Values.number(24), Values.number(26), true);
-        FakePlanned planned =
+        FakePlanContext planned =
                 staying().changes(new Change.Replace(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet)));
-        assertThat(new HandGraph().ruledBy(planned, new SwarmStays()))
+        assertThat(new HandGraph().ruledBy(planned, new ForbidSwarmReplacement()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("subnet_size"));
     }
 
-    private static FakePlanned staying() {
+    private static FakePlanContext staying() {
         return Fleet.staying();
     }
 
@@ -400,7 +400,7 @@ class RulesTest {
         }
 
         @Override
-        public Entries run(World world) {
+        public Entries run(ApplyContext world) {
             return Entries.NONE;
         }
     }
@@ -417,7 +417,7 @@ class RulesTest {
         }
 
         @Override
-        public Entries run(World world) {
+        public Entries run(ApplyContext world) {
             return Entries.NONE;
         }
     }

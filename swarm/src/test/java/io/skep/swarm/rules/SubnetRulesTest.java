@@ -2,17 +2,17 @@ package io.skep.swarm.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.core.model.Change;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Severity;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
-import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.fake.FakePlanContext;
+import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.network.NetworkType;
 import io.skep.swarm.service.ServiceType;
 import java.util.List;
@@ -38,9 +38,9 @@ class SubnetRulesTest {
         "'',          400, Subnet too small"
     })
     void a_subnet_is_counted_before_it_is_full(String subnet, long replicas, String summary) {
-        FakePlanned planned = planned(replicas).wants(FRONT, network(subnet));
+        FakePlanContext planned = planned(replicas).wants(FRONT, network(subnet));
 
-        List<Diagnostic> said = new HandGraph().ruledBy(planned, new SubnetsHold());
+        List<Diagnostic> said = new HandGraph().ruledBy(planned, new SubnetCapacity());
 
         assertThat(said.stream().map(Diagnostic::summary))
                 .isEqualTo(summary.equals("OK") ? List.of() : List.of(summary));
@@ -49,11 +49,11 @@ class SubnetRulesTest {
 
     @Test
     void the_message_does_the_sum_and_says_what_to_write() {
-        FakePlanned planned = planned(250).wants(FRONT, network("10.7.0.0/24"));
+        FakePlanContext planned = planned(250).wants(FRONT, network("10.7.0.0/24"));
         Entries update = Entries.NONE.with("order", Values.text("start-first")).with("parallelism", Values.number(20));
         planned.wants(WEB, service(250).with("update", update));
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsHold()))
+        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.detail())
@@ -67,13 +67,13 @@ class SubnetRulesTest {
     @Test
     void what_the_swarm_chose_and_what_it_will_choose_is_counted_too() {
         Entries swarm = Entries.NONE.with("subnet_size", Values.number(28));
-        FakePlanned planned = planned(13).wants(FRONT, network("")).wants(Cluster.ADDRESS, swarm);
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsHold()))
+        FakePlanContext planned = planned(13).wants(FRONT, network("")).wants(Cluster.ADDRESS, swarm);
+        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("a subnet of /28, as the swarm chooses them,"));
 
-        planned.saw(FRONT, new Seen.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsHold())).isEmpty();
+        planned.saw(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
+        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity())).isEmpty();
     }
 
     @Test
@@ -82,9 +82,9 @@ class SubnetRulesTest {
                 .with("mode", Values.text("global"))
                 .with("endpoint_mode", Values.text("dnsrr"))
                 .with("networks", Values.texts(List.of("front")));
-        FakePlanned planned = planned(1).wants(WEB, everywhere).wants(FRONT, network("10.7.0.0/29"));
+        FakePlanContext planned = planned(1).wants(WEB, everywhere).wants(FRONT, network("10.7.0.0/29"));
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsHold()))
+        assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("takes 5 addresses", "has 6 for use: 2 tasks"));
     }
@@ -92,7 +92,7 @@ class SubnetRulesTest {
     @Test
     void a_range_counts_instead_of_its_subnet_and_several_pools_together() {
         Entries ranged = network("10.7.0.0/24").with("ip_range", Values.text("10.7.0.128/25"));
-        assertThat(new HandGraph().ruledBy(planned(120).wants(FRONT, ranged), new SubnetsHold()))
+        assertThat(new HandGraph().ruledBy(planned(120).wants(FRONT, ranged), new SubnetCapacity()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).contains("has 127 for use"));
         Entries two = network("")
@@ -101,18 +101,18 @@ class SubnetRulesTest {
                         new Items(List.of(
                                 Values.textEntries(Map.of("subnet", "10.7.0.0/24")),
                                 Values.textEntries(Map.of("subnet", "10.8.0.0/24")))));
-        assertThat(new HandGraph().ruledBy(planned(250).wants(FRONT, two), new SubnetsHold()))
+        assertThat(new HandGraph().ruledBy(planned(250).wants(FRONT, two), new SubnetCapacity()))
                 .isEmpty();
     }
 
     @Test
     void networks_with_common_addresses_are_refused() {
-        FakePlanned planned = planned(1)
+        FakePlanContext planned = planned(1)
                 .wants(FRONT, network("10.7.0.0/16"))
                 .wants(BACK, network("10.7.3.0/24"))
                 .wants(Address.of("network", "other"), network("10.8.0.0/24"));
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsApart()))
+        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail())
                         .isEqualTo("network.front and network.back have addresses in common: "
@@ -121,19 +121,19 @@ class SubnetRulesTest {
 
     @Test
     void what_the_swarm_chose_for_one_is_not_free_for_another() {
-        FakePlanned planned = planned(1).wants(FRONT, network("")).wants(BACK, network("10.0.1.0/24"));
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsApart())).isEmpty();
+        FakePlanContext planned = planned(1).wants(FRONT, network("")).wants(BACK, network("10.0.1.0/24"));
+        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets())).isEmpty();
 
-        planned.saw(FRONT, new Seen.Present(network("10.0.1.0/24"), Entries.NONE));
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsApart())).hasSize(1);
+        planned.saw(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
+        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets())).hasSize(1);
     }
 
     @Test
     void a_subnet_within_the_swarms_pool_is_warned_of() {
         Entries swarm = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
-        FakePlanned planned = planned(1).wants(FRONT, network("10.7.0.0/24")).wants(Cluster.ADDRESS, swarm);
+        FakePlanContext planned = planned(1).wants(FRONT, network("10.7.0.0/24")).wants(Cluster.ADDRESS, swarm);
 
-        assertThat(new HandGraph().ruledBy(planned, new SubnetsApart()))
+        assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets()))
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.severity()).isEqualTo(Severity.WARNING);
@@ -146,27 +146,27 @@ class SubnetRulesTest {
         Entries mesh = network("").with("ingress", Values.bool(true));
         Entries published = service(1).with("port", new Items(List.of(Values.textEntries(Map.of("target", "80")))));
         Change.Create made = new Change.Create(FRONT, mesh, false);
-        FakePlanned planned =
+        FakePlanContext planned =
                 planned(1).wants(FRONT, mesh).wants(WEB, published).changes(made);
         planned.changes(new Change.Create(WEB, published, false));
         HandGraph graph = new HandGraph()
                 .with(new NetworkType().steps(made, planned))
                 .with(new ServiceType().steps(new Change.Create(WEB, published, false), planned));
 
-        assertThat(graph.ruledBy(planned, new MeshStays())).isEmpty();
+        assertThat(graph.ruledBy(planned, new ProtectIngress())).isEmpty();
         assertThat(graph.ordered("network.front:CreateNetwork", "service.web:CreateService"))
                 .isTrue();
 
-        FakePlanned standing =
+        FakePlanContext standing =
                 planned(1).wants(FRONT, mesh).wants(WEB, published).changes(made);
-        standing.saw(WEB, new Seen.Present(published, Entries.NONE));
-        assertThat(graph.ruledBy(standing, new MeshStays()))
+        standing.saw(WEB, new Observed.Present(published, Entries.NONE));
+        assertThat(graph.ruledBy(standing, new ProtectIngress()))
                 .singleElement()
                 .satisfies(each -> assertThat(each.detail()).endsWith("service.web does."));
     }
 
-    private static FakePlanned planned(long replicas) {
-        return new FakePlanned()
+    private static FakePlanContext planned(long replicas) {
+        return new FakePlanContext()
                 .wants(Fleet.node("a"), Fleet.spec("manager"))
                 .wants(Fleet.node("b"), Fleet.spec("worker"))
                 .wants(WEB, service(replicas));

@@ -2,12 +2,12 @@ package io.skep.swarm.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.resource.Resource;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Range;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.stack.GeneratedStack.Setting;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class DockerDifferentialTest {
         List<Setting> warned = original.problems().list().stream()
                 .filter(warning -> warning.summary().contains("docker stack deploy"))
                 .map(Diagnostic::subject)
-                .<Range>map(place -> place.orElseThrow())
+                .<SourceRange>map(place -> place.orElseThrow())
                 .map(place -> generated.settingAt(place.file(), place.start().line()))
                 .toList();
         config.path("services").properties().forEach(service -> {
@@ -147,7 +147,7 @@ class DockerDifferentialTest {
             case Value.Items(var items) ->
                 items.stream().map(item -> "[" + shown(item) + "]").collect(Collectors.joining());
             default ->
-                Set.of("false", "0", "null", "\"\"").contains(ValueText.line(value)) ? "" : ValueText.line(value);
+                Set.of("false", "0", "null", "\"\"").contains(ValuePrinter.line(value)) ? "" : ValuePrinter.line(value);
         };
     }
 

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Files and an environment in memory. */
-final class MemoryBeside implements Beside {
+public final class MemoryBeside implements Beside {
 
     private final Map<String, String> files = new TreeMap<>();
     private final Map<String, String> environment = new TreeMap<>();
 
-    MemoryBeside with(String path, String text) {
+    public MemoryBeside with(String path, String text) {
         files.put(path, text);
         return this;
     }
 
-    MemoryBeside set(String name, String value) {
+    public MemoryBeside set(String name, String value) {
         environment.put(name, value);
         return this;
     }

@@ -2,12 +2,12 @@ package io.skep.swarm.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.resource.Resource;
+import io.skep.plans.core.model.Resource;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ class StackBlockTest {
         Map<String, Resource> resources = inner.byAddress();
         assertThat(resources).containsOnlyKeys("module.eu.network.shop_default", "module.eu.service.shop_web");
         Resource web = inner.resource("module.eu.service.shop_web");
-        assertThat(ValueText.line(web.spec().get("network"))).contains("source = \"module.eu.network.shop_default\"");
+        assertThat(ValuePrinter.line(web.spec().get("network"))).contains("source = \"module.eu.network.shop_default\"");
         assertThat(Values.textMapOf(web.spec(), "labels")).containsEntry("com.docker.stack.namespace", "eu-shop");
     }
 
@@ -265,7 +265,7 @@ class StackBlockTest {
 
         Map<String, Resource> resources = stacked.byAddress();
 
-        assertThat(ValueText.line(in(resources, "network.shop_a").spec()))
+        assertThat(ValuePrinter.line(in(resources, "network.shop_a").spec()))
                 .contains(
                         "attachable = true",
                         "driver = \"overlay\"",
@@ -274,7 +274,7 @@ class StackBlockTest {
                         "options = {\"com.example\" = \"1\"}",
                         "subnet = \"10.1.0.0/24\"",
                         "x = \"1\"");
-        assertThat(ValueText.line(in(resources, "network.backbone").spec())).contains("internal = true");
+        assertThat(ValuePrinter.line(in(resources, "network.backbone").spec())).contains("internal = true");
         assertThat(stacked.said())
                 .containsExactly(
                         "compose.yaml:4:5: Left out in a swarm; \"networks.driver\": A bridge is of one host. The network is an overlay.");
@@ -316,7 +316,7 @@ class StackBlockTest {
 
         assertThat(stacked.web("env")).as(stacked.said().toString()).isEqualTo("{ A = \"1\", B = \"2\" }");
         assertThat(stacked.web("image")).isEqualTo("\"nginx:1.27\"");
-        assertThat(ValueText.line(stacked.resource("service.shop_c").spec().get("env")))
+        assertThat(ValuePrinter.line(stacked.resource("service.shop_c").spec().get("env")))
                 .isEqualTo("{C = \"3\"}");
     }
 }

@@ -1,16 +1,16 @@
 package io.skep.swarm.stack;
 
+import io.skep.plans.core.config.EvaluatedBlock;
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Resource;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Position;
-import io.skep.plans.text.Range;
+import io.skep.plans.text.SourcePosition;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
-import io.skep.plans.topology.Item;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A stack {@code shop} in a test: its block, what stands beside it, and what came of it. */
-final class Stacked {
+public final class Stacked {
 
-    final MemoryBeside beside = new MemoryBeside();
+    public final MemoryBeside beside = new MemoryBeside();
     private Entries body = Entries.NONE
             .with("compose", Values.text("compose.yaml"))
             .with("environment", Entries.NONE)
@@ -29,18 +29,18 @@ final class Stacked {
     private final Diagnostics problems = new Diagnostics();
     private Address address = Address.of("stack", "shop");
 
-    static Stacked of(String compose) {
+    public static Stacked of(String compose) {
         Stacked stacked = new Stacked();
         stacked.beside.with("compose.yaml", compose);
         return stacked;
     }
 
     /** One with a service {@code web} that says this. */
-    static Stacked service(String keys) {
+    public static Stacked service(String keys) {
         return of("services:\n  web:\n    image: nginx\n    " + keys.strip().replace("\n", "\n    ") + "\n");
     }
 
-    Stacked put(String attribute, Value value) {
+    public Stacked put(String attribute, Value value) {
         body = body.with(attribute, value);
         return this;
     }
@@ -50,10 +50,10 @@ final class Stacked {
         return this;
     }
 
-    List<Resource> resources() {
-        Range place = new Range("main.hcl", Position.START, Position.START);
+    public List<Resource> resources() {
+        SourceRange place = new SourceRange("main.hcl", SourcePosition.START, SourcePosition.START);
         return new StackBlock()
-                .resources(new Item(address, body, new TreeMap<>(), new TreeSet<>(), place, problems, beside));
+                .resources(new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), place, problems, beside));
     }
 
     /** The resources by their addresses. */
@@ -64,26 +64,26 @@ final class Stacked {
     }
 
     /** The resource of an address that there is. */
-    Resource resource(String address) {
+    public Resource resource(String address) {
         return Objects.requireNonNull(byAddress().get(address), address);
     }
 
     /** An attribute of the service {@code web}, as text with spaces inside its braces. */
-    String web(String attribute) {
+    public String web(String attribute) {
         Resource web = byAddress().get("service.shop_web");
         return web == null
                 ? "(none: " + said() + ")"
-                : ValueText.line(web.spec().get(attribute))
+                : ValuePrinter.line(web.spec().get(attribute))
                         .replaceAll("\\{(?!})", "{ ")
                         .replaceAll("(?<!\\{)}", " }");
     }
 
     /** What was said, by place. */
-    List<String> said() {
+    public List<String> said() {
         return problems.list().stream().map(Diagnostic::toString).toList();
     }
 
-    Diagnostics problems() {
+    public Diagnostics problems() {
         return problems;
     }
 }

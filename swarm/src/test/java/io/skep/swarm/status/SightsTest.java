@@ -2,7 +2,7 @@ package io.skep.swarm.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +28,9 @@ class SightsTest {
 
     @Test
     void the_end_of_a_certificate_is_read_and_what_is_none_has_no_end() {
-        assertThat(Certificates.end(PEM)).contains(Instant.parse("2036-11-18T23:08:30Z"));
-        assertThat(Certificates.end("")).isEmpty();
-        assertThat(Certificates.end("no certificate")).isEmpty();
+        assertThat(CertificateExpiry.end(PEM)).contains(Instant.parse("2036-11-18T23:08:30Z"));
+        assertThat(CertificateExpiry.end("")).isEmpty();
+        assertThat(CertificateExpiry.end("no certificate")).isEmpty();
     }
 
     @Test
@@ -59,8 +59,8 @@ class SightsTest {
                 task("running", "a", "10.0.1.4/28"),
                 task("shutdown", "b", "10.0.1.5/28"));
 
-        assertThat(Subnets.of(networks, services, tasks))
-                .containsExactly(new SubnetSight("back", "10.0.1.0/28", 4, 13));
+        assertThat(SubnetUsageCounter.of(networks, services, tasks))
+                .containsExactly(new SubnetUsage("back", "10.0.1.0/28", 4, 13));
     }
 
     @Test
@@ -73,10 +73,10 @@ class SightsTest {
         assertThat(swarm(1, 1).margin()).isZero();
     }
 
-    private static SwarmSight swarm(int managers, int reachable) {
-        List<NodeSight> nodes = Stream.iterate(0, each -> each + 1)
+    private static SwarmStatus swarm(int managers, int reachable) {
+        List<NodeStatus> nodes = Stream.iterate(0, each -> each + 1)
                 .limit(managers)
-                .map(each -> new NodeSight(
+                .map(each -> new NodeStatus(
                         "n" + each,
                         "n" + each,
                         Optional.empty(),
@@ -90,7 +90,7 @@ class SightsTest {
                         "",
                         Optional.empty()))
                 .toList();
-        return new SwarmSight("id", "n0", nodes, List.of(), List.of(), Optional.empty());
+        return new SwarmStatus("id", "n0", nodes, List.of(), List.of(), Optional.empty());
     }
 
     private static String task(String desired, String node, String address) {
@@ -100,12 +100,12 @@ class SightsTest {
 
     private static String amounts(String mode, List<ObjectNode> tasks) {
         ObjectNode document = objects(mode).getFirst();
-        return Amounts.mode(document) + " " + Amounts.there(document, tasks) + "/" + Amounts.wanted(document, tasks);
+        return TaskCounts.mode(document) + " " + TaskCounts.there(document, tasks) + "/" + TaskCounts.wanted(document, tasks);
     }
 
     private static List<ObjectNode> objects(String... texts) {
         return Stream.of(texts)
-                .map(text -> (ObjectNode) Json.parse(text.replace('\'', '"')))
+                .map(text -> (ObjectNode) EngineJson.parse(text.replace('\'', '"')))
                 .toList();
     }
 }

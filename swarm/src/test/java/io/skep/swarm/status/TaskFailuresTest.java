@@ -2,7 +2,7 @@ package io.skep.swarm.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.EngineJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ class TaskFailuresTest {
 
     private static ObjectNode task(int created, int changed, String state) {
         ObjectNode task =
-                Json.object().put("Slot", 1).put("CreatedAt", minute(created).toString());
+                EngineJson.object().put("Slot", 1).put("CreatedAt", minute(created).toString());
         task.putObject("Status")
                 .put("State", state)
                 .put("Timestamp", minute(changed).toString())

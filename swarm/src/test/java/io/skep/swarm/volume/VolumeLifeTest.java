@@ -3,22 +3,22 @@ package io.skep.swarm.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.plans.apply.Step;
+import io.skep.plans.core.diff.Differ;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Difference;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.resource.Differ;
-import io.skep.plans.resource.Difference;
-import io.skep.plans.resource.Seen;
-import io.skep.plans.state.form.SecretDigest;
+import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.Fleet;
+import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import io.skep.swarm.fake.FakePlanned;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakePlanContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +51,7 @@ class VolumeLifeTest {
 
     @Test
     void the_document_of_a_new_volume() {
-        assertThat(Json.write(VolumeDocument.create(DATA, FULL, Fleet.OURS))).isEqualTo("""
+        assertThat(EngineJson.write(VolumeDocument.create(DATA, FULL, Fleet.OURS))).isEqualTo("""
                         {"Name":"data","Driver":"csi","DriverOpts":{"tier":"ssd"},"Labels":{"io.skep.topology":"shop",\
                         "io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001","io.skep.address":"volume.data",\
                         "team":"blue"},"ClusterVolumeSpec":{"Group":"fast","Availability":"pause","AccessMode":\
@@ -88,7 +88,7 @@ class VolumeLifeTest {
             assertThat(each.replaces()).isFalse();
         });
 
-        fleet.world.run(type.steps(new Change.Update(DATA, FULL, after, List.of()), new FakePlanned()));
+        fleet.world.run(type.steps(new Change.Update(DATA, FULL, after, List.of()), new FakePlanContext()));
         assertThat(differences(fleet, after, after)).isEmpty();
 
         Entries otherwise = PLAIN.with("availability", Values.text("drain"));
@@ -104,7 +104,7 @@ class VolumeLifeTest {
         Fleet fleet = fleet();
         fleet.world.run(create(PLAIN));
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
-        assertThatThrownBy(() -> engine.put(Route.to("/volumes", "data").with("version", "1"), Json.object()))
+        assertThatThrownBy(() -> engine.put(ApiPath.to("/volumes", "data").with("version", "1"), EngineJson.object()))
                 .hasMessageContaining("update out of sequence");
 
         assertThat(Availability.set(engine, "data", "pause")).isTrue();
@@ -117,17 +117,17 @@ class VolumeLifeTest {
         fleet.world.run(create(PLAIN));
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
         engine.post(
-                Route.to("/services/create"),
-                Json.parse("{\"Name\":\"user\",\"TaskTemplate\":{\"ContainerSpec\":{\"Mounts\":[{\"Type\":\"cluster\","
+                ApiPath.to("/services/create"),
+                EngineJson.parse("{\"Name\":\"user\",\"TaskTemplate\":{\"ContainerSpec\":{\"Mounts\":[{\"Type\":\"cluster\","
                         + "\"Source\":\"data\",\"Target\":\"/data\"}]}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
-        engine.list(Route.to("/tasks"));
-        assertThatThrownBy(() -> engine.delete(Route.to("/volumes", "data"))).hasMessageContaining("in use");
+        engine.list(ApiPath.to("/tasks"));
+        assertThatThrownBy(() -> engine.delete(ApiPath.to("/volumes", "data"))).hasMessageContaining("in use");
 
-        fleet.world.run(type.steps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanned()));
+        fleet.world.run(type.steps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
 
         assertThat(fleet.engine("a").writes())
                 .containsSubsequence("PUT /volumes/" + id(fleet), "DELETE /volumes/" + id(fleet));
-        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
@@ -135,13 +135,13 @@ class VolumeLifeTest {
         Fleet fleet = fleet();
         new EngineApi("a", fleet.engine("a"))
                 .post(
-                        Route.to("/volumes/create"),
-                        Json.parse("{\"Name\":\"data\",\"Driver\":\"csi\",\"ClusterVolumeSpec\":{}}"));
+                        ApiPath.to("/volumes/create"),
+                        EngineJson.parse("{\"Name\":\"data\",\"Driver\":\"csi\",\"ClusterVolumeSpec\":{}}"));
 
-        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Seen.Foreign.class);
+        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.world.run(create(PLAIN)))
                 .hasMessageContaining("A volume data is in the swarm already: skep did not make it");
-        fleet.world.run(type.steps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanned()));
+        fleet.world.run(type.steps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("volumes")).hasSize(1);
     }
 
@@ -150,7 +150,7 @@ class VolumeLifeTest {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.engine("a").speaks("1.41");
 
-        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Seen.Absent.class);
+        assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Absent.class);
         assertThatThrownBy(() -> fleet.world.run(create(PLAIN)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("volume.data: driver needs an engine that speaks API 1.42; this one speaks 1.41");
@@ -172,12 +172,12 @@ class VolumeLifeTest {
     }
 
     private List<Difference> differences(Fleet fleet, Entries wanted, Entries recorded) throws Exception {
-        Seen seen = fleet.world.look(type, DATA, Optional.of(recorded));
+        Observed seen = fleet.world.look(type, DATA, Optional.of(recorded));
         return new Differ(new SecretDigest("x"))
-                .differences(type.schema(), wanted, recorded, ((Seen.Present) seen).values());
+                .differences(type.schema(), wanted, recorded, ((Observed.Present) seen).values());
     }
 
     private List<Step> create(Entries spec) {
-        return type.steps(new Change.Create(DATA, spec, false), new FakePlanned());
+        return type.steps(new Change.Create(DATA, spec, false), new FakePlanContext());
     }
 }

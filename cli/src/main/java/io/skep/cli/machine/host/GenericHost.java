@@ -1,10 +1,10 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,19 +29,19 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return List.of(
-                Flag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
+                MachineFlag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
                         .orVariable("GENERIC_ENGINE_PORT"),
-                Flag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
-                Flag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
-                Flag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
+                MachineFlag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
+                MachineFlag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
+                MachineFlag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
                         .orVariable("GENERIC_SSH_KEY"),
-                Flag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
+                MachineFlag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
     }
 
     @Override
-    public Map<String, @Nullable Object> fields(Typed typed) {
+    public Map<String, @Nullable Object> fields(ParsedArguments typed) {
         if (typed.text("generic-ip-address").isEmpty()) {
             throw MachineError.failed(
                     "Error setting machine configuration from flags provided: generic driver requires the"
@@ -57,7 +57,7 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public void check(Machine machine) {
+    public void check(MachineConfig machine) {
         String key = machine.text("Driver", "SSHKey");
         if (!key.isEmpty() && !Files.exists(Path.of(key))) {
             throw MachineError.notCreated(
@@ -66,7 +66,7 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public void create(Call call, Machine machine) throws InterruptedException {
+    public void create(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         String key = machine.text("Driver", "SSHKey");
         if (key.isEmpty()) {
             call.out()
@@ -90,11 +90,11 @@ final class GenericHost implements HostDriver {
             machine.put(copy.toString(), "Driver", "SSHKeyPath");
             call.store().save(machine);
         }
-        new Provisioning(call, machine).begin();
+        new MachineProvisioner(call, machine).begin();
     }
 
     /** The first that ssh would try, where there is no agent to ask. */
-    private static Optional<Path> usualKey(Call call) {
+    private static Optional<Path> usualKey(MachineInvocation call) {
         if (!call.around().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
             return Optional.empty();
         }
@@ -104,7 +104,7 @@ final class GenericHost implements HostDriver {
                 .findFirst();
     }
 
-    private static void copy(Call call, Path from, Path to) {
+    private static void copy(MachineInvocation call, Path from, Path to) {
         try {
             call.store().write(to, Files.readString(from));
         } catch (IOException failed) {
@@ -118,7 +118,7 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public MachineAccess access(Machine machine) {
+    public MachineAccess access(MachineConfig machine) {
         int engine = machine.number("Driver", "EnginePort");
         return new MachineAccess(
                 address(machine),
@@ -129,14 +129,14 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public MachineState state(Machine machine) {
+    public MachineState state(MachineConfig machine) {
         return OpenPort.answers(address(machine), machine.number("Driver", "SSHPort"))
                 ? MachineState.RUNNING
                 : MachineState.STOPPED;
     }
 
     @Override
-    public String url(Machine machine) {
+    public String url(MachineConfig machine) {
         if (state(machine) != MachineState.RUNNING) {
             throw MachineError.failed("Host is not running");
         }
@@ -146,28 +146,28 @@ final class GenericHost implements HostDriver {
     }
 
     @Override
-    public String address(Machine machine) {
+    public String address(MachineConfig machine) {
         return machine.text("Driver", "IPAddress");
     }
 
     @Override
-    public void start(Machine machine) {
+    public void start(MachineConfig machine) {
         throw MachineError.failed("generic driver does not support start");
     }
 
     @Override
-    public void stop(Machine machine) {
+    public void stop(MachineConfig machine) {
         throw MachineError.failed("generic driver does not support stop");
     }
 
     @Override
-    public void kill(Machine machine) {
+    public void kill(MachineConfig machine) {
         throw MachineError.failed("generic driver does not support kill");
     }
 
     @Override
-    public void restart(Call call, Machine machine) throws InterruptedException {
-        new Provisioning(call, machine).reboot();
+    public void restart(MachineInvocation call, MachineConfig machine) throws InterruptedException {
+        new MachineProvisioner(call, machine).reboot();
         // It answers for a moment before it goes down.
         long end = System.nanoTime() + REBOOT.toNanos();
         Thread.sleep(PAUSE.multipliedBy(3));
@@ -181,7 +181,7 @@ final class GenericHost implements HostDriver {
                 "Machine \"" + machine.name() + "\" did not come back within " + REBOOT.toMinutes() + " minutes.");
     }
 
-    private static boolean engineAnswers(Call call, Machine machine) {
+    private static boolean engineAnswers(MachineInvocation call, MachineConfig machine) {
         try {
             call.drivers().checkedUrl(machine, false);
             return true;
@@ -192,5 +192,5 @@ final class GenericHost implements HostDriver {
 
     /** The machine was there before, and stays. */
     @Override
-    public void remove(Call call, Machine machine) {}
+    public void remove(MachineInvocation call, MachineConfig machine) {}
 }

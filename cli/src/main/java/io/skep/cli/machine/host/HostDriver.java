@@ -1,10 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,36 +14,36 @@ public interface HostDriver extends MachineLook, AutoCloseable {
     String name();
 
     /** Its options of {@code create}. */
-    List<Flag> flags();
+    List<MachineFlag> flags();
 
-    /** Its own fields of {@code config.json}, from what was typed; fails with {@link MachineError} where something is missing. */
-    Map<String, @Nullable Object> fields(Typed typed);
+    /** Its own fields of {@code config.json}, from what was typed; fails with {@link io.skep.cli.machine.store.MachineError} where something is missing. */
+    Map<String, @Nullable Object> fields(ParsedArguments typed);
 
-    /** What must hold before a machine is made; fails with {@link MachineError#notCreated}. */
-    void check(Machine machine);
+    /** What must hold before a machine is made; fails with {@link io.skep.cli.machine.store.MachineError#notCreated}. */
+    void check(MachineConfig machine);
 
     /** Makes the machine, and everything on it. */
-    void create(Call call, Machine machine) throws InterruptedException;
+    void create(MachineInvocation call, MachineConfig machine) throws InterruptedException;
 
     /** Makes a machine anew whose making was broken off; nothing is done to one that is whole. */
-    default void finish(Machine machine) {}
+    default void finish(MachineConfig machine) {}
 
     /** Lets go of what it began for a new machine that was not made. */
     @Override
     default void close() {}
 
     /** Starts a machine that is stopped, and waits. */
-    void start(Machine machine) throws InterruptedException;
+    void start(MachineConfig machine) throws InterruptedException;
 
     /** Shuts a machine down, and waits. */
-    void stop(Machine machine) throws InterruptedException;
+    void stop(MachineConfig machine) throws InterruptedException;
 
     /** Takes the power away. */
-    void kill(Machine machine) throws InterruptedException;
+    void kill(MachineConfig machine) throws InterruptedException;
 
     /** Starts a running machine anew. */
-    void restart(Call call, Machine machine) throws InterruptedException;
+    void restart(MachineInvocation call, MachineConfig machine) throws InterruptedException;
 
     /** Removes the machine itself. */
-    void remove(Call call, Machine machine) throws InterruptedException;
+    void remove(MachineInvocation call, MachineConfig machine) throws InterruptedException;
 }

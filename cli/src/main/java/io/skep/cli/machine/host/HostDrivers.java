@@ -1,9 +1,8 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.command.TopologyHost;
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +17,7 @@ import java.util.Optional;
  *
  * @param call for whom
  */
-public record HostDrivers(Call call) {
+public record HostDrivers(MachineInvocation call) {
     private static final List<HostDriver> ALL = List.of(new NoDriver(), new GenericHost());
 
     /** The driver of a name, for a new machine. */
@@ -40,34 +39,34 @@ public record HostDrivers(Call call) {
     }
 
     /** Whom to ask about a machine. */
-    public MachineLook of(Machine machine) {
+    public MachineLook of(MachineConfig machine) {
         return call.topology()
-                .filter(_ -> TopologyHost.is(machine))
-                .<MachineLook>map(topology -> new TopologyHost(topology, call.around()))
+                .filter(_ -> TopologyMachines.is(machine))
+                .<MachineLook>map(topology -> new TopologyMachines(topology, call.around()))
                 .orElseGet(() -> made(machine));
     }
 
     /** The driver that made a machine of the store, for who changes it. */
-    public HostDriver made(Machine machine) {
+    public HostDriver made(MachineConfig machine) {
         return VirtualBoxHost.made(machine) ? new VirtualBoxHost(call) : asInDockerMachine(machine.driverName());
     }
 
     /** The folder in which the docker client finds what it needs for a machine's engine. */
-    public Path certificates(Machine machine) {
+    public Path certificates(MachineConfig machine) {
         return of(machine).certificates(machine).orElseGet(() -> call.store().folder(machine.name()));
     }
 
     /** How the engine of a machine is asked at an address. */
-    public EngineClient client(Machine machine, String url) {
+    public TlsEngineClient client(MachineConfig machine, String url) {
         String engine = URI.create(url).getAuthority();
         Optional<Path> own = of(machine).certificates(machine);
         return own.isPresent()
-                ? new EngineClient(
+                ? new TlsEngineClient(
                         engine,
                         own.get().resolve("ca.pem"),
                         own.get().resolve("cert.pem"),
                         own.get().resolve("key.pem"))
-                : new EngineClient(
+                : new TlsEngineClient(
                         engine,
                         call.certificate(machine, "tls-ca-cert", "ca.pem"),
                         call.certificate(machine, "tls-client-cert", "cert.pem"),
@@ -75,7 +74,7 @@ public record HostDrivers(Call call) {
     }
 
     /** The version of a machine's engine; fails where it does not answer. */
-    public String version(Machine machine, String url) throws InterruptedException {
+    public String version(MachineConfig machine, String url) throws InterruptedException {
         try {
             return client(machine, url).version();
         } catch (IOException | IllegalArgumentException | NullPointerException away) {
@@ -86,9 +85,9 @@ public record HostDrivers(Call call) {
     }
 
     /** Where the engine listens, once the certificates of both sides are seen to count. */
-    public String checkedUrl(Machine machine, boolean swarm) {
+    public String checkedUrl(MachineConfig machine, boolean swarm) {
         String own = of(machine).url(machine);
-        String url = swarm ? LegacySwarm.url(machine, own) : own;
+        String url = swarm ? LegacySwarmOptions.url(machine, own) : own;
         Optional<String> wrong = trouble(machine, url);
         if (wrong.isEmpty()) {
             return url;
@@ -104,7 +103,7 @@ public record HostDrivers(Call call) {
     }
 
     /** Why nobody is let in there; empty where one is. */
-    private Optional<String> trouble(Machine machine, String url) {
+    private Optional<String> trouble(MachineConfig machine, String url) {
         try {
             if (URI.create(url).getPort() < 0) {
                 return Optional.of("missing port in address");

@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -10,24 +10,24 @@ public interface MachineLook {
     boolean reached();
 
     /** How a machine is reached; fails where it is not. */
-    MachineAccess access(Machine machine);
+    MachineAccess access(MachineConfig machine);
 
     /** A configuration in which OpenSSH finds a machine by its name; empty where {@link #access} says all there is to say. */
-    default Optional<Path> sshConfig(Machine machine) {
+    default Optional<Path> sshConfig(MachineConfig machine) {
         return Optional.empty();
     }
 
     /** The folder of the certificate with which the docker client asks a machine's engine; empty where that is the store's. */
-    default Optional<Path> certificates(Machine machine) {
+    default Optional<Path> certificates(MachineConfig machine) {
         return Optional.empty();
     }
 
     /** How it stands; asked within the time of a connection. */
-    MachineState state(Machine machine);
+    MachineState state(MachineConfig machine);
 
     /** Where its engine listens; fails where it does not run. */
-    String url(Machine machine);
+    String url(MachineConfig machine);
 
     /** Its address; fails where there is none. */
-    String address(Machine machine);
+    String address(MachineConfig machine);
 }

@@ -1,7 +1,7 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted which engine, where the machine was upgraded; else the one that is there, or that the packages offer
  */
 public record MachineTopology(
-        Machine machine, MachineAccess access, List<Path> authority, Path folder, String renewal, WantedEngine wanted) {
+        MachineConfig machine, MachineAccess access, List<Path> authority, Path folder, String renewal, DesiredEngine wanted) {
 
     /** The name of the host in the topology, whatever the machine is called. */
     static final String HOST = "machine";
@@ -62,7 +62,7 @@ public record MachineTopology(
         // Whoever made the machine, here it is one that is there.
         host.put("driver", Map.of("generic", way));
         host.put("engine", engine());
-        Map<String, @Nullable Object> legacy = LegacySwarm.block(machine, access);
+        Map<String, @Nullable Object> legacy = LegacySwarmOptions.block(machine, access);
         if (!legacy.isEmpty()) {
             host.put("legacy_swarm", plainly(legacy));
         }
@@ -75,7 +75,7 @@ public record MachineTopology(
         put(
                 engine,
                 "source",
-                wanted.version().isEmpty() && Installer.of(machine).none() ? "none" : wanted.source());
+                wanted.version().isEmpty() && InstallUrlOption.of(machine).none() ? "none" : wanted.source());
         if (VirtualBoxHost.made(machine)) {
             // As on boot2docker, for scripts that type docker behind ssh.
             put(engine, "users", List.of(access.user()));

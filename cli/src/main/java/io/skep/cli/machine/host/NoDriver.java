@@ -1,10 +1,10 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +18,12 @@ final class NoDriver implements HostDriver {
     }
 
     @Override
-    public List<Flag> flags() {
-        return List.of(Flag.text("url", "", "URL of host when no driver is selected"));
+    public List<MachineFlag> flags() {
+        return List.of(MachineFlag.text("url", "", "URL of host when no driver is selected"));
     }
 
     @Override
-    public Map<String, @Nullable Object> fields(Typed typed) {
+    public Map<String, @Nullable Object> fields(ParsedArguments typed) {
         String url = typed.text("url");
         if (url.isEmpty()) {
             throw MachineError.failed(
@@ -36,10 +36,10 @@ final class NoDriver implements HostDriver {
     }
 
     @Override
-    public void check(Machine machine) {}
+    public void check(MachineConfig machine) {}
 
     @Override
-    public void create(Call call, Machine machine) {}
+    public void create(MachineInvocation call, MachineConfig machine) {}
 
     @Override
     public boolean reached() {
@@ -47,45 +47,45 @@ final class NoDriver implements HostDriver {
     }
 
     @Override
-    public MachineAccess access(Machine machine) {
+    public MachineAccess access(MachineConfig machine) {
         throw MachineError.failed("hosts without a driver cannot be reached with SSH");
     }
 
     @Override
-    public MachineState state(Machine machine) {
+    public MachineState state(MachineConfig machine) {
         return MachineState.RUNNING;
     }
 
     @Override
-    public String url(Machine machine) {
+    public String url(MachineConfig machine) {
         return machine.text("Driver", "URL");
     }
 
     @Override
-    public String address(Machine machine) {
+    public String address(MachineConfig machine) {
         return machine.text("Driver", "IPAddress");
     }
 
     @Override
-    public void start(Machine machine) {
+    public void start(MachineConfig machine) {
         throw MachineError.failed("hosts without a driver cannot be started");
     }
 
     @Override
-    public void stop(Machine machine) {
+    public void stop(MachineConfig machine) {
         throw MachineError.failed("hosts without a driver cannot be stopped");
     }
 
     @Override
-    public void kill(Machine machine) {
+    public void kill(MachineConfig machine) {
         throw MachineError.failed("hosts without a driver cannot be killed");
     }
 
     @Override
-    public void restart(Call call, Machine machine) {
+    public void restart(MachineInvocation call, MachineConfig machine) {
         throw MachineError.failed("hosts without a driver cannot be restarted");
     }
 
     @Override
-    public void remove(Call call, Machine machine) {}
+    public void remove(MachineInvocation call, MachineConfig machine) {}
 }

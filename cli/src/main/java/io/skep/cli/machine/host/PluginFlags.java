@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.Typed;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.drivers.machine.PluginFlag;
-import io.skep.drivers.machine.gob.Named;
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
@@ -17,21 +17,21 @@ final class PluginFlags {
     private PluginFlags() {}
 
     /** A plugin's option as one of the command line. */
-    static Flag typed(PluginFlag told) {
+    static MachineFlag typed(PluginFlag told) {
         String usual = switch (told.usual()) {
             case Text(String text) -> text;
             case Numeric number -> number.plain();
             default -> "";
         };
-        return new Flag(told.name(), "", kind(told.kind()), usual, String.join(", $", told.variables()), told.usage());
+        return new MachineFlag(told.name(), "", kind(told.kind()), usual, String.join(", $", told.variables()), told.usage());
     }
 
-    private static Flag.Kind kind(PluginFlag.Kind kind) {
+    private static MachineFlag.Kind kind(PluginFlag.Kind kind) {
         return switch (kind) {
-            case TEXT -> Flag.Kind.TEXT;
-            case WHOLE -> Flag.Kind.NUMBER;
-            case TRUTH -> Flag.Kind.TRUTH;
-            case TEXTS -> Flag.Kind.LIST;
+            case TEXT -> MachineFlag.Kind.TEXT;
+            case WHOLE -> MachineFlag.Kind.NUMBER;
+            case TRUTH -> MachineFlag.Kind.TRUTH;
+            case TEXTS -> MachineFlag.Kind.LIST;
         };
     }
 
@@ -40,9 +40,9 @@ final class PluginFlags {
      *
      * @param typed behind {@code create}
      */
-    static Entries told(Typed typed, List<Flag> shared, List<PluginFlag> own, Map<String, String> environment) {
+    static Entries told(ParsedArguments typed, List<MachineFlag> shared, List<PluginFlag> own, Map<String, String> environment) {
         Entries told = Entries.NONE;
-        for (Flag flag : shared) {
+        for (MachineFlag flag : shared) {
             told = told.with(flag.name(), value(typed, flag).toEntries());
         }
         for (PluginFlag flag : own) {
@@ -51,17 +51,17 @@ final class PluginFlags {
         return told;
     }
 
-    private static Named value(Typed typed, Flag flag) {
+    private static GobInterfaceValue value(ParsedArguments typed, MachineFlag flag) {
         return switch (flag.kind()) {
-            case TEXT -> new Named("string", Values.text(typed.text(flag.name())));
-            case NUMBER -> new Named("int", Values.number(typed.number(flag.name())));
-            case TRUTH -> new Named("bool", Values.bool(typed.truth(flag.name())));
-            case LIST -> new Named("[]string", Values.texts(typed.list(flag.name())));
+            case TEXT -> new GobInterfaceValue("string", Values.text(typed.text(flag.name())));
+            case NUMBER -> new GobInterfaceValue("int", Values.number(typed.number(flag.name())));
+            case TRUTH -> new GobInterfaceValue("bool", Values.bool(typed.truth(flag.name())));
+            case LIST -> new GobInterfaceValue("[]string", Values.texts(typed.list(flag.name())));
         };
     }
 
     /** What was typed, else what the environment says, else what is usual. */
-    private static Value value(Typed typed, PluginFlag flag, Map<String, String> environment) {
+    private static Value value(ParsedArguments typed, PluginFlag flag, Map<String, String> environment) {
         List<String> given = typed.given(flag.name());
         if (given.isEmpty()) {
             return flag.from(environment).orElse(flag.usual());

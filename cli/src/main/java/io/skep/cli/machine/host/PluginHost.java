@@ -1,11 +1,11 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.drivers.machine.Plugin;
 import io.skep.drivers.machine.Plugin.Login;
 import io.skep.drivers.machine.Plugin.Power;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** A driver that is a plugin of Docker Machine: a program {@code docker-machine-driver-NAME}, or one of those within {@code docker-machine}. */
 final class PluginHost implements HostDriver {
     private final String name;
-    private final Call call;
+    private final MachineInvocation call;
     private final Plugins plugins;
 
     /** The plugin that was told of a new machine. The same one makes it, as it need not write down all that it learns until then. */
@@ -29,7 +29,7 @@ final class PluginHost implements HostDriver {
 
     private Entries options = Entries.NONE;
 
-    PluginHost(String name, Call call, Plugins plugins) {
+    PluginHost(String name, MachineInvocation call, Plugins plugins) {
         this.name = name;
         this.call = call;
         this.plugins = plugins;
@@ -40,12 +40,12 @@ final class PluginHost implements HostDriver {
         return name;
     }
 
-    private PluginMachine of(Machine machine) {
+    private PluginMachine of(MachineConfig machine) {
         return new PluginMachine(call, plugins, machine);
     }
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return PluginMachine.answered("", () -> {
             try (Plugin plugin = plugins.start(name, call.err()::println)) {
                 return plugin.flags().stream().map(PluginFlags::typed).toList();
@@ -54,7 +54,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public Map<String, @Nullable Object> fields(Typed typed) {
+    public Map<String, @Nullable Object> fields(ParsedArguments typed) {
         String machine = typed.words().getFirst();
         return PluginMachine.answered("Error setting machine configuration from flags provided: ", () -> {
             Plugin plugin = plugins.start(name, line -> call.out().println("(" + machine + ") " + line));
@@ -67,7 +67,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void check(Machine machine) {
+    public void check(MachineConfig machine) {
         try {
             told.orElseThrow().check();
         } catch (RemoteException refused) {
@@ -77,13 +77,13 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void create(Call call, Machine machine) throws InterruptedException {
+    public void create(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         PluginMachine.answered("Error creating machine: ", () -> {
             new PluginMaking(of(machine)).make(told.orElseThrow());
             return machine;
         });
         close();
-        new Provisioning(call, machine).begin();
+        new MachineProvisioner(call, machine).begin();
     }
 
     /** Ends the plugin that was told of a new machine, not the machine. */
@@ -94,7 +94,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void finish(Machine machine) {
+    public void finish(MachineConfig machine) {
         new PluginMaking(of(machine)).finish();
     }
 
@@ -104,7 +104,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public MachineAccess access(Machine machine) {
+    public MachineAccess access(MachineConfig machine) {
         return of(machine).ask(plugin -> {
             Login login = plugin.login();
             int engine = URI.create(plugin.url()).getPort();
@@ -118,12 +118,12 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public MachineState state(Machine machine) {
+    public MachineState state(MachineConfig machine) {
         return of(machine).ask(plugin -> MachineState.of(plugin.power()));
     }
 
     @Override
-    public String url(Machine machine) {
+    public String url(MachineConfig machine) {
         // Each plugin has words of its own for a machine that does not run.
         String url = of(machine).ask(plugin -> plugin.power() == Power.RUNNING ? plugin.url() : "");
         if (url.isEmpty()) {
@@ -133,12 +133,12 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public String address(Machine machine) {
+    public String address(MachineConfig machine) {
         return of(machine).ask(Plugin::address);
     }
 
     @Override
-    public void start(Machine machine) throws InterruptedException {
+    public void start(MachineConfig machine) throws InterruptedException {
         of(machine).ask(plugin -> {
             plugin.start();
             of(machine).await(plugin, Power.RUNNING);
@@ -148,7 +148,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void stop(Machine machine) {
+    public void stop(MachineConfig machine) {
         of(machine).ask(plugin -> {
             plugin.stop();
             of(machine).await(plugin, Power.STOPPED);
@@ -157,7 +157,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void kill(Machine machine) {
+    public void kill(MachineConfig machine) {
         of(machine).ask(plugin -> {
             plugin.kill();
             of(machine).await(plugin, Power.STOPPED);
@@ -167,7 +167,7 @@ final class PluginHost implements HostDriver {
 
     /** One that is stopped is only started. */
     @Override
-    public void restart(Call call, Machine machine) throws InterruptedException {
+    public void restart(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         of(machine).ask(plugin -> {
             if (plugin.power() == Power.STOPPED) {
                 plugin.start();
@@ -181,7 +181,7 @@ final class PluginHost implements HostDriver {
     }
 
     @Override
-    public void remove(Call call, Machine machine) {
+    public void remove(MachineInvocation call, MachineConfig machine) {
         new PluginMaking(of(machine)).remove();
     }
 }

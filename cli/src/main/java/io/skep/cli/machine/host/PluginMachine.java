@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.drivers.machine.Plugin;
 import io.skep.drivers.machine.Plugin.Power;
 import io.skep.drivers.machine.Plugins;
@@ -18,7 +18,7 @@ import java.time.Duration;
  *
  * @param call for whom
  */
-record PluginMachine(Call call, Plugins plugins, Machine machine) {
+record PluginMachine(MachineInvocation call, Plugins plugins, MachineConfig machine) {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Duration PAUSE = Duration.ofMillis(500);
 

@@ -1,12 +1,12 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugin;
 import io.skep.drivers.machine.Plugin.Power;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.RemoteException;
-import io.skep.plans.text.eval.function.JsonReading;
-import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
 import java.util.Map;
@@ -32,14 +32,14 @@ record PluginMaking(PluginMachine made) {
 
     /** Notes what is to be made, before it is begun. */
     void intend(Entries options) {
-        note(JsonText.of(options), "");
+        note(JsonEncoder.of(options), "");
     }
 
     private void note(String options, String process) {
         machine().replace(MAKING, new TreeMap<>(Map.of(OPTIONS, options, PROCESS, process)));
     }
 
-    private Machine machine() {
+    private MachineConfig machine() {
         return made.machine();
     }
 
@@ -50,7 +50,7 @@ record PluginMaking(PluginMachine made) {
     /** Lets a plugin that was told of the machine make it. */
     void make(Plugin plugin) throws RemoteException, InterruptedException {
         String options = machine().text(MAKING, OPTIONS);
-        note(options, JsonText.of(plugin.process()));
+        note(options, JsonEncoder.of(plugin.process()));
         made.learn(plugin.config());
         plugin.createOrRemove(made::learn, () -> forget(options));
         machine().replace(MAKING, null);
@@ -65,8 +65,8 @@ record PluginMaking(PluginMachine made) {
             return;
         }
         remove();
-        new HostKey(made.call(), machine()).forget();
-        Entries options = (Entries) JsonReading.value(machine().text(MAKING, OPTIONS));
+        new MachineHostKey(made.call(), machine()).forget();
+        Entries options = (Entries) JsonDecoder.value(machine().text(MAKING, OPTIONS));
         PluginMachine.answered("Error creating machine: ", () -> {
             try (Plugin plugin = made.started(made.call().out())) {
                 tell(plugin, machine().name(), made.call().store().root(), options);
@@ -84,7 +84,7 @@ record PluginMaking(PluginMachine made) {
             return;
         }
         if (unfinished()) {
-            settle((Entries) JsonReading.value(process));
+            settle((Entries) JsonDecoder.value(process));
         }
         made.ask(plugin -> {
             plugin.remove();

@@ -1,8 +1,8 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import java.net.URI;
 import java.time.Duration;
 
@@ -11,14 +11,14 @@ import java.time.Duration;
  *
  * @param call for whom
  */
-record StartedEngine(Call call, Machine machine) {
+record StartedEngine(MachineInvocation call, MachineConfig machine) {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** Waits until it listens. Whether its certificate fits a new address is told by {@code env}. */
     void await() throws InterruptedException {
         MachineLook driver = call.drivers().of(machine);
-        new HostKey(call, machine).follow(driver.access(machine));
+        new MachineHostKey(call, machine).follow(driver.access(machine));
         URI engine = URI.create(driver.url(machine));
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (!OpenPort.answers(engine.getHost(), engine.getPort())) {

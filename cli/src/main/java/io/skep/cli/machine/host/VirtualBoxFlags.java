@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.io.PrintWriter;
@@ -18,25 +18,25 @@ import org.jspecify.annotations.Nullable;
 final class VirtualBoxFlags {
     private static final String UNUSED = "Accepted and not used";
 
-    static final List<Flag> ALL = Stream.of(
+    static final List<MachineFlag> ALL = Stream.of(
                     Stream.of(
-                            Flag.number(
+                            MachineFlag.number(
                                             "virtualbox-cpu-count",
                                             1,
                                             "number of CPUs for the machine (-1 to use all there are)")
                                     .orVariable("VIRTUALBOX_CPU_COUNT"),
-                            Flag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
+                            MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
                                     .orVariable("VIRTUALBOX_MEMORY_SIZE"),
-                            Flag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
+                            MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
                                     .orVariable("VIRTUALBOX_DISK_SIZE"),
-                            Flag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
+                            MachineFlag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
                                     .orVariable("VIRTUALBOX_IMAGE"),
-                            Flag.text(
+                            MachineFlag.text(
                                             "virtualbox-share-folder",
                                             "",
                                             "A folder to share, as dir:name; it is mounted at /name")
                                     .orVariable("VIRTUALBOX_SHARE_FOLDER"),
-                            Flag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
+                            MachineFlag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -45,16 +45,16 @@ final class VirtualBoxFlags {
                                     "hostonly-nicpromisc",
                                     "nat-nictype",
                                     "ui-type")
-                            .map(name -> Flag.text("virtualbox-" + name, "", UNUSED)),
+                            .map(name -> MachineFlag.text("virtualbox-" + name, "", UNUSED)),
                     Stream.of("host-dns-resolver", "hostonly-no-dhcp", "no-dns-proxy", "no-vtx-check")
-                            .map(name -> Flag.truth("virtualbox-" + name, UNUSED)))
+                            .map(name -> MachineFlag.truth("virtualbox-" + name, UNUSED)))
             .flatMap(flags -> flags)
             .toList();
 
     private VirtualBoxFlags() {}
 
     /** What is recorded of them; of those that are typed and not used a warning tells. */
-    static Map<String, @Nullable Object> fields(Typed typed, PrintWriter err) {
+    static Map<String, @Nullable Object> fields(ParsedArguments typed, PrintWriter err) {
         ALL.stream()
                 .filter(flag ->
                         flag.usage().equals(UNUSED) && !typed.given(flag.name()).isEmpty())
@@ -80,7 +80,7 @@ final class VirtualBoxFlags {
         return path.isEmpty() ? "" : Path.of(path).toAbsolutePath().toString();
     }
 
-    static Entries settings(Machine machine) {
+    static Entries settings(MachineConfig machine) {
         Entries settings = Entries.of(Map.of(
                 "host_only",
                 Values.bool(true),

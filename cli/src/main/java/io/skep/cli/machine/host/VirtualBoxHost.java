@@ -1,16 +1,16 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param call for whom
  */
-record VirtualBoxHost(Call call) implements HostDriver {
+record VirtualBoxHost(MachineInvocation call) implements HostDriver {
     static final String NAME = "virtualbox";
     private static final String LINEAGE = "SkepLineage";
 
     /** Whether a machine is one of this driver, and not of Docker Machine's of the same name. */
-    static boolean made(Machine machine) {
+    static boolean made(MachineConfig machine) {
         return !machine.text("Driver", LINEAGE).isEmpty();
     }
 
@@ -45,19 +45,19 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return VirtualBoxFlags.ALL;
     }
 
     @Override
-    public Map<String, @Nullable Object> fields(Typed typed) {
+    public Map<String, @Nullable Object> fields(ParsedArguments typed) {
         Map<String, @Nullable Object> fields = VirtualBoxFlags.fields(typed, call.err());
         fields.put(LINEAGE, UUID.randomUUID().toString());
         return fields;
     }
 
     @Override
-    public void check(Machine machine) {
+    public void check(MachineConfig machine) {
         try {
             List<String> problems = Drivers.named(NAME).problems(VirtualBoxFlags.settings(machine));
             if (!problems.isEmpty()) {
@@ -70,14 +70,14 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public void create(Call call, Machine machine) throws InterruptedException {
+    public void create(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         finish(machine);
-        new Provisioning(call, machine).begin();
+        new MachineProvisioner(call, machine).begin();
     }
 
     /** Makes what is missing of it, starts it, and records how it is reached. */
     @Override
-    public void finish(Machine machine) {
+    public void finish(MachineConfig machine) {
         if (!machine.text("Driver", "IPAddress").isEmpty()) {
             // Users of Docker Machine change these in VirtualBox.
             Entries now = found(machine).settings();
@@ -91,7 +91,7 @@ record VirtualBoxHost(Call call) implements HostDriver {
         machine.put(22, "Driver", "SSHPort");
         machine.put(way.credentials().key().orElseThrow().toString(), "Driver", "SSHKeyPath");
         if (way.trust() instanceof HostTrust.PublicKey(String line)) {
-            new HostKey(call, machine).know(access(machine), line);
+            new MachineHostKey(call, machine).know(access(machine), line);
         }
         call.store().save(machine);
     }
@@ -102,7 +102,7 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public MachineAccess access(Machine machine) {
+    public MachineAccess access(MachineConfig machine) {
         return new MachineAccess(
                 address(machine),
                 machine.number("Driver", "SSHPort"),
@@ -112,12 +112,12 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public MachineState state(Machine machine) {
+    public MachineState state(MachineConfig machine) {
         return found(machine).endpoint().isPresent() ? MachineState.RUNNING : MachineState.STOPPED;
     }
 
     @Override
-    public String url(Machine machine) {
+    public String url(MachineConfig machine) {
         if (state(machine) != MachineState.RUNNING) {
             throw MachineError.failed("Host is not running");
         }
@@ -125,7 +125,7 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public String address(Machine machine) {
+    public String address(MachineConfig machine) {
         String address = machine.text("Driver", "IPAddress");
         if (address.isEmpty()) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" was never finished. To go on with it, type: "
@@ -135,23 +135,23 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public void start(Machine machine) throws InterruptedException {
+    public void start(MachineConfig machine) throws InterruptedException {
         finish(machine);
         new StartedEngine(call, machine).await();
     }
 
     @Override
-    public void stop(Machine machine) {
-        turn(machine, Powered.Power.OFF);
+    public void stop(MachineConfig machine) {
+        turn(machine, PowerControl.Power.OFF);
     }
 
     @Override
-    public void kill(Machine machine) {
-        turn(machine, Powered.Power.KILLED);
+    public void kill(MachineConfig machine) {
+        turn(machine, PowerControl.Power.KILLED);
     }
 
     @Override
-    public void restart(Call call, Machine machine) throws InterruptedException {
+    public void restart(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         if (state(machine) == MachineState.RUNNING) {
             stop(machine);
         }
@@ -159,20 +159,20 @@ record VirtualBoxHost(Call call) implements HostDriver {
     }
 
     @Override
-    public void remove(Call call, Machine machine) {
+    public void remove(MachineInvocation call, MachineConfig machine) {
         ask(machine, (driver, site, tag) -> {
             driver.destroy(site, tag);
             return machine;
         });
     }
 
-    private Found found(Machine machine) {
+    private Found found(MachineConfig machine) {
         return ask(machine, Driver::find).orElseThrow(() -> MachineError.failed("machine does not exist"));
     }
 
-    private void turn(Machine machine, Powered.Power wanted) {
+    private void turn(MachineConfig machine, PowerControl.Power wanted) {
         ask(machine, (driver, site, tag) -> {
-            ((Powered) driver).power(site, tag, wanted);
+            ((PowerControl) driver).power(site, tag, wanted);
             return machine;
         });
     }
@@ -181,7 +181,7 @@ record VirtualBoxHost(Call call) implements HostDriver {
         T of(Driver driver, Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
 
-    private <T> T ask(Machine machine, Asking<T> asking) {
+    private <T> T ask(MachineConfig machine, Asking<T> asking) {
         Ownership owner = new Ownership("machine", machine.text("Driver", LINEAGE));
         Path folder = call.store().folder(machine.name());
         Site site = new Site(owner, folder, folder, VirtualBoxFlags.settings(machine), line -> {

@@ -1,8 +1,7 @@
 package io.skep.cli.machine.store;
 
-import io.skep.cli.machine.MachineError;
-import io.skep.plans.local.LocalFolder;
-import io.skep.plans.state.form.DurableFile;
+import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +51,7 @@ public record MachineStore(Path root) {
     }
 
     /** The machine of a name; fails where there is none or its file cannot be read. */
-    public Machine load(String name) {
+    public MachineConfig load(String name) {
         if (!exists(name)) {
             throw MachineError.failed(
                     "Docker machine \"" + name + "\" does not exist. Use \"docker-machine ls\" to list"
@@ -60,7 +59,7 @@ public record MachineStore(Path root) {
         }
         Path file = folder(name).resolve("config.json");
         try {
-            return new Machine(name, StoredVersions.latest(GoJson.read(Files.readString(file)), file, this));
+            return new MachineConfig(name, MachineConfigMigration.latest(GoJson.read(Files.readString(file)), file, this));
         } catch (JacksonException broken) {
             throw MachineError.failed(
                     "Error loading host \"" + name + "\": " + file + " is not JSON: " + broken.getOriginalMessage());
@@ -71,14 +70,14 @@ public record MachineStore(Path root) {
     }
 
     /** Writes a machine's file. */
-    public void save(Machine machine) {
+    public void save(MachineConfig machine) {
         write(folder(machine.name()).resolve("config.json"), GoJson.document(machine.document()));
     }
 
     /** Writes a file below the store that only its owner may read. */
     public void write(Path file, String text) {
         makeFolderOf(file);
-        DurableFile.write(file, text.getBytes(StandardCharsets.UTF_8));
+        AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Only its owner may look into it. */
@@ -96,7 +95,7 @@ public record MachineStore(Path root) {
     /** Forgets a machine: its folder goes. */
     public void remove(String name) {
         try {
-            LocalFolder.remove(folder(name));
+            LocalDirectory.remove(folder(name));
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot remove " + folder(name), failed);
         }

@@ -1,8 +1,8 @@
 package io.skep.cli.machine.template;
 
-import io.skep.cli.machine.template.Node.Command;
-import io.skep.cli.machine.template.Node.Operand;
-import io.skep.cli.machine.template.Node.Pipeline;
+import io.skep.cli.machine.template.GoTemplateNode.Command;
+import io.skep.cli.machine.template.GoTemplateNode.Operand;
+import io.skep.cli.machine.template.GoTemplateNode.Pipeline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A template in Go's language. Values are maps, lists, texts, numbers, truths and nothing (null); everything else is shown by its
- * own {@code toString}. Fails with {@link TemplateError}.
+ * own {@code toString}. Fails with {@link GoTemplateException}.
  */
 public final class GoTemplate {
-    private final List<Node> nodes;
+    private final List<GoTemplateNode> nodes;
     private final boolean exact;
 
-    private GoTemplate(List<Node> nodes, boolean exact) {
+    private GoTemplate(List<GoTemplateNode> nodes, boolean exact) {
         this.nodes = nodes;
         this.exact = exact;
     }
 
     /** A template of values whose fields may be missing: they are shown as {@code <no value>}. */
     public static GoTemplate ofDocument(String text) {
-        return new GoTemplate(new TemplateParser(text).nodes(), false);
+        return new GoTemplate(new GoTemplateParser(text).nodes(), false);
     }
 
     /** A template of values that have the fields they have: asking for another is an error. */
     public static GoTemplate ofRecord(String text) {
-        return new GoTemplate(new TemplateParser(text).nodes(), true);
+        return new GoTemplate(new GoTemplateParser(text).nodes(), true);
     }
 
     /** The text of the template for a value. */
@@ -44,32 +44,32 @@ public final class GoTemplate {
     }
 
     private void show(
-            List<Node> body, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
-        for (Node node : body) {
+            List<GoTemplateNode> body, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
+        for (GoTemplateNode node : body) {
             switch (node) {
-                case Node.Text(var plain) -> text.append(plain);
-                case Node.Show(var pipeline) -> {
+                case GoTemplateNode.Text(var plain) -> text.append(plain);
+                case GoTemplateNode.Show(var pipeline) -> {
                     Object value = value(pipeline, dot, variables);
                     if (pipeline.variables().isEmpty()) {
-                        text.append(GoText.of(value));
+                        text.append(GoValueFormat.of(value));
                     }
                 }
-                case Node.Branch branch -> {
+                case GoTemplateNode.Branch branch -> {
                     Object value = value(branch.pipeline(), dot, variables);
-                    boolean holds = Functions.truth(value);
+                    boolean holds = GoTemplateFunctions.truth(value);
                     show(
                             holds ? branch.then() : branch.otherwise(),
                             holds && branch.moves() ? value : dot,
                             new HashMap<>(variables),
                             text);
                 }
-                case Node.Loop loop -> loop(loop, dot, variables, text);
+                case GoTemplateNode.Loop loop -> loop(loop, dot, variables, text);
             }
         }
     }
 
     private void loop(
-            Node.Loop loop, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
+            GoTemplateNode.Loop loop, @Nullable Object dot, Map<String, @Nullable Object> variables, StringBuilder text) {
         Map<Object, @Nullable Object> elements = elements(value(loop.pipeline(), dot, variables));
         if (elements.isEmpty()) {
             show(loop.otherwise(), dot, variables, text);
@@ -97,7 +97,7 @@ public final class GoTemplate {
                     elements.put(i, list.get(i));
                 }
             }
-            default -> throw new TemplateError("template: range can't iterate over " + GoText.of(value));
+            default -> throw new GoTemplateException("template: range can't iterate over " + GoValueFormat.of(value));
         }
         return elements;
     }
@@ -126,10 +126,10 @@ public final class GoTemplate {
             List<@Nullable Object> arguments = new ArrayList<>();
             command.words().stream().skip(1).forEach(each -> arguments.add(value(each, dot, variables)));
             piped.forEach(each -> arguments.add(each.orElse(null)));
-            return Functions.call(name, arguments);
+            return GoTemplateFunctions.call(name, arguments);
         }
         if (command.words().size() > 1 || !piped.isEmpty()) {
-            throw new TemplateError("template: :1: can't give argument to non-function");
+            throw new GoTemplateException("template: :1: can't give argument to non-function");
         }
         return value(first, dot, variables);
     }
@@ -140,11 +140,11 @@ public final class GoTemplate {
             case Operand.Field(var names) -> fields(dot, names);
             case Operand.Variable(var name, var names) -> {
                 if (!variables.containsKey(name)) {
-                    throw new TemplateError("template: :1: undefined variable \"" + name + "\"");
+                    throw new GoTemplateException("template: :1: undefined variable \"" + name + "\"");
                 }
                 yield fields(variables.get(name), names);
             }
-            case Operand.Function(var name) -> Functions.call(name, List.of());
+            case Operand.Function(var name) -> GoTemplateFunctions.call(name, List.of());
             case Operand.Nested(var pipeline, var names) -> fields(value(pipeline, dot, variables), names);
         };
     }
@@ -153,10 +153,10 @@ public final class GoTemplate {
         Object inner = value;
         for (String name : names) {
             if (inner == null) {
-                throw new TemplateError("template: :1: nil pointer evaluating interface {}." + name);
+                throw new GoTemplateException("template: :1: nil pointer evaluating interface {}." + name);
             }
             if (!(inner instanceof Map<?, ?> map) || (exact && !map.containsKey(name))) {
-                throw new TemplateError("template: :1: executing \"\" at <." + String.join(".", names)
+                throw new GoTemplateException("template: :1: executing \"\" at <." + String.join(".", names)
                         + ">: can't evaluate field " + name);
             }
             inner = map.get(name);

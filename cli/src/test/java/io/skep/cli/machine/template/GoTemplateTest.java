@@ -85,14 +85,14 @@ class GoTemplateTest {
             })
     void what_is_wrong_with_a_template_is_said(String template, String error) {
         assertThatThrownBy(() -> GoTemplate.ofDocument(template.strip()).text(MACHINE))
-                .isInstanceOf(TemplateError.class)
+                .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining(error.strip());
     }
 
     @Test
     void a_record_has_no_fields_but_its_own() {
         assertThatThrownBy(() -> GoTemplate.ofRecord("{{.Missing}}").text(MACHINE))
-                .isInstanceOf(TemplateError.class)
+                .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining("can't evaluate field Missing");
     }
 

@@ -1,9 +1,9 @@
 package io.skep.cli.simulated.promises;
 
 import io.skep.cli.simulated.Shape;
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.plan.Plan;
-import io.skep.plans.resource.Change;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.Plan;
 import io.skep.plans.text.value.Values;
 import java.util.Optional;
 

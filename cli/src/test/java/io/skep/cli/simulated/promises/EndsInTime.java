@@ -1,10 +1,10 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.apply.Outcome;
-import io.skep.plans.failure.Locked;
-import io.skep.plans.failure.StalePlan;
-import io.skep.plans.failure.Unfit;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.failure.PreflightFailure;
+import io.skep.plans.failure.StalePlanException;
+import io.skep.plans.failure.StateLockedException;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;
 import java.util.List;
@@ -22,14 +22,14 @@ public final class EndsInTime implements Promise {
         }
         Optional<String> bug = ending.outcome().stream()
                 .flatMap(outcome -> outcome.failed().stream())
-                .map(Outcome.Failure::error)
+                .map(ApplyResult.Failure::error)
                 .filter(error -> error.contains("a bug in skep"))
                 .findFirst();
         return ending.failure()
                 .filter(failure -> !(failure instanceof UserError
-                        || failure instanceof StalePlan
-                        || failure instanceof Unfit
-                        || failure instanceof Locked
+                        || failure instanceof StalePlanException
+                        || failure instanceof PreflightFailure
+                        || failure instanceof StateLockedException
                         || failure instanceof Error))
                 .map(failure -> failure + " at " + List.of(failure.getStackTrace()))
                 .or(() -> bug);

@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.apply.Outcome;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.apply.ApplyResult;
 import java.util.Optional;
 
 /** 5. Once the world is calm, applying again reaches the goal with no hand work. */
@@ -11,7 +11,7 @@ public final class GoalReached implements Promise {
     public Optional<String> broken(Trial trial, Trial.Ending ending) {
         return ending.goal() && !ending.complete()
                 ? Optional.of("refused: " + ending.refusal() + ", failed: "
-                        + ending.outcome().map(Outcome::failed) + ", " + ending.failure())
+                        + ending.outcome().map(ApplyResult::failed) + ", " + ending.failure())
                 : Optional.empty();
     }
 }

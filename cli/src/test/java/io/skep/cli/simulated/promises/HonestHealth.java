@@ -1,14 +1,14 @@
 package io.skep.cli.simulated.promises;
 
 import io.skep.cli.health.ClusterHealth;
-import io.skep.cli.show.LegacyText;
-import io.skep.cli.show.StatusText;
 import io.skep.cli.simulated.SimulatedWorld;
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.plan.Survey;
-import io.skep.plans.plan.SurveyStory;
-import io.skep.plans.state.Progress;
-import io.skep.plans.state.State;
+import io.skep.cli.simulation.Trial;
+import io.skep.cli.view.LegacySwarmView;
+import io.skep.cli.view.StatusView;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.refresh.RefreshOperation;
+import io.skep.plans.core.refresh.RefreshResult;
+import io.skep.plans.core.state.State;
 import io.skep.provision.doctor.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +23,16 @@ public final class HonestHealth implements Promise {
         if (broken.isEmpty()) {
             return Optional.empty();
         }
-        Survey survey = new SurveyStory(trial.setting()).tell(state.orElseThrow());
+        RefreshResult survey = new RefreshOperation(trial.setting()).tell(state.orElseThrow());
         ClusterHealth health = new ClusterHealth(state.orElseThrow(), survey.window());
         List<String> doctor = health.findings().stream()
                 .filter(Finding::fatal)
                 .map(Finding::host)
                 .toList();
         // Without the swarm's own report, so that status cannot pass on what the managers happen to say.
-        StatusText status =
-                new StatusText(state.orElseThrow(), survey, survey.window().now(), health.networking());
-        status.text(Optional.empty(), Optional.empty(), new LegacyText(List.of()));
+        StatusView status =
+                new StatusView(state.orElseThrow(), survey, survey.window().now(), health.networking());
+        status.text(Optional.empty(), Optional.empty(), new LegacySwarmView(List.of()));
         String problems = String.join("\n", status.problems());
         return brokenHosts(trial.world(), state.orElseThrow()).stream()
                 .filter(broken::contains)
@@ -45,9 +45,9 @@ public final class HonestHealth implements Promise {
     private static List<String> brokenHosts(SimulatedWorld world, State state) {
         return state.resources().values().stream()
                 .filter(recorded ->
-                        recorded.address().kind().equals("engine") && recorded.progress() == Progress.SETTLED)
+                        recorded.address().kind().equals("engine") && recorded.progress() == ResourceStatus.SETTLED)
                 .filter(engine -> state.recorded(engine.address().as("host"))
-                        .filter(host -> host.progress() == Progress.SETTLED)
+                        .filter(host -> host.progress() == ResourceStatus.SETTLED)
                         .isPresent())
                 .map(engine -> engine.address().label())
                 .filter(host -> !world.has(host)

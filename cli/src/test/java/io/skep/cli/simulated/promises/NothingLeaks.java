@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.drivers.simulated.Machine;
+import io.skep.cli.simulation.Trial;
+import io.skep.drivers.simulated.SimulatedMachine;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.fake.FakeSwarm;
@@ -22,7 +22,7 @@ public final class NothingLeaks implements Promise {
         // While one takes another's place, the former one's record stands for what bears the address.
         Set<Address> current = recorded.stream().map(Address::current).collect(Collectors.toSet());
         List<String> leaked = new ArrayList<>();
-        for (Machine machine : trial.machines()) {
+        for (SimulatedMachine machine : trial.machines()) {
             if (!recorded.contains(machine.tag().address())) {
                 leaked.add("machine " + machine);
             }

@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.resource.Change;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.model.Change;
 import java.util.List;
 import java.util.Optional;
 

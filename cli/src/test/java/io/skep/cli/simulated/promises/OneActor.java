@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.state.State;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.state.State;
 import java.util.Optional;
 
 /** 9. Whoever changes a host holds the lock, and so is alone; and nobody else has written the state since its plan was made. */

@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.plan.PlannedStep;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.plan.PlannedStep;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

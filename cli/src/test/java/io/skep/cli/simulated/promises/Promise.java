@@ -1,6 +1,6 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
+import io.skep.cli.simulation.Trial;
 import java.util.List;
 import java.util.Optional;
 

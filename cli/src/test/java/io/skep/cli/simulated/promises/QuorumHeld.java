@@ -1,6 +1,6 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
+import io.skep.cli.simulation.Trial;
 import java.util.Optional;
 
 /** 4. The managers that are reached are a majority at every moment. */

@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.apply.Outcome;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.apply.ApplyResult;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ public final class RefusedEarly implements Promise {
                         .filter(step -> step.endsWith("MakeWay") || step.endsWith("DrainNode"))
                         .findFirst()
                         .map(step -> step + " began, and then the apply failed: "
-                                + ending.outcome().map(Outcome::failed).orElse(List.of()))
+                                + ending.outcome().map(ApplyResult::failed).orElse(List.of()))
                 : Optional.empty();
     }
 }

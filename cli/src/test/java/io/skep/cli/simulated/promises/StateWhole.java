@@ -1,7 +1,7 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
-import io.skep.plans.state.State;
+import io.skep.cli.simulation.Trial;
+import io.skep.plans.core.state.State;
 import java.util.Optional;
 
 /** 1. The state can be read, keeps its lineage, and its serial only grows. */

@@ -1,6 +1,6 @@
 package io.skep.cli.simulated.promises;
 
-import io.skep.cli.simulated.Trial;
+import io.skep.cli.simulation.Trial;
 import java.util.Optional;
 
 /** 13. No more nodes are out of service by skep's doing than the upgrade batch allows, unless the plan removes them for good. */

@@ -3,7 +3,7 @@ package io.skep.drivers.aws;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.machine.Plugin.Power;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Hosts are instances of Amazon EC2. Amazon's SDK is loaded when a host is first looked for, made or destroyed: reading and checking a
  * topology does without it.
  */
-public final class AwsDriver implements Driver, Powered {
+public final class AwsDriver implements Driver, PowerControl {
 
     private final Supplier<Ec2Hosts> making;
     private @Nullable Ec2Hosts made;
@@ -58,7 +58,7 @@ public final class AwsDriver implements Driver, Powered {
 
     @Override
     public List<String> problems(Entries settings) {
-        return new AwsProblems(settings).all();
+        return new AwsSettingsValidator(settings).all();
     }
 
     @Override

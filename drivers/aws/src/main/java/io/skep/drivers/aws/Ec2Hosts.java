@@ -1,8 +1,8 @@
 package io.skep.drivers.aws;
 
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.apply.Ownership;
@@ -29,26 +29,26 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
  */
 final class Ec2Hosts {
 
-    private record Home(Ownership owner, Cloud cloud) {}
+    private record Home(Ownership owner, Ec2Region cloud) {}
 
-    private final Clouds clouds;
+    private final Ec2Clients clouds;
     // Shared by all who come; alone for the one who removes what is shared.
     private final Map<Home, ReentrantReadWriteLock> gates = new ConcurrentHashMap<>();
 
-    Ec2Hosts(Clouds clouds) {
+    Ec2Hosts(Ec2Clients clouds) {
         this.clouds = clouds;
     }
 
     /** With Amazon's chain of credentials, and a connection for each request. */
     static Ec2Hosts usual() {
-        return new Ec2Hosts(new Clouds(
+        return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
                 DefaultCredentialsProvider.builder().build(),
                 Patience.USUAL));
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Instances instances = new Instances(cloud(site));
+        Ec2Instances instances = new Ec2Instances(cloud(site));
         Optional<Instance> host = instances.of(tag);
         if (host.isEmpty()) {
             instances.refuseForeign(tag);
@@ -57,10 +57,10 @@ final class Ec2Hosts {
     }
 
     Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Cloud cloud = cloud(site);
-        Groups groups = new Groups(cloud);
+        Ec2Region cloud = cloud(site);
+        Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
         Optional<SecurityGroup> own = groups.of(tag);
-        List<SecurityGroup> left = own.isEmpty() && new Instances(cloud).noneOf(tag.owner())
+        List<SecurityGroup> left = own.isEmpty() && new Ec2Instances(cloud).noneOf(tag.owner())
                 ? groups.shared(tag.owner())
                 : own.stream().toList();
         return left.stream().findFirst().map(group -> "its security group " + group.groupName());
@@ -81,23 +81,23 @@ final class Ec2Hosts {
 
     private List<Tagged> ours(Site site, String region) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (Instance instance : new Instances(clouds.in(region, Optional.empty()))
+        for (Instance instance : new Ec2Instances(clouds.in(region, Optional.empty()))
                 .ofTopology(site.owner().topology())) {
             Site there = new Site(site.owner(), site.folder(), site.ownFolder(), seen(region, instance), site.lines());
-            Instances.marks(instance).hostTag().ifPresent(tag -> ours.add(new Tagged(tag, found(there, instance))));
+            Ec2Instances.marks(instance).hostTag().ifPresent(tag -> ours.add(new Tagged(tag, found(there, instance))));
         }
         return ours;
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Cloud cloud = cloud(site);
-        Instances instances = new Instances(cloud);
+        Ec2Region cloud = cloud(site);
+        Ec2Instances instances = new Ec2Instances(cloud);
         Optional<Instance> there = instances.of(tag);
         if (there.isEmpty()) {
             instances.refuseForeign(tag);
         }
-        String id = there.isPresent() ? new OldInstance(cloud, tag, site).revive(there.get()) : make(cloud, site, tag);
-        Found host = found(site, new Waiting(cloud, tag).untilRunning(id));
+        String id = there.isPresent() ? new InstanceReconciler(cloud, tag, site).revive(there.get()) : make(cloud, site, tag);
+        Found host = found(site, new InstanceWaiter(cloud, tag).untilRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
                     "The instance " + id + " of host " + tag.name()
@@ -108,36 +108,36 @@ final class Ec2Hosts {
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Cloud cloud = cloud(site);
-        Optional<Instance> there = new Instances(cloud).of(tag);
+        Ec2Region cloud = cloud(site);
+        Optional<Instance> there = new Ec2Instances(cloud).of(tag);
         if (there.isPresent()) {
-            new OldInstance(cloud, tag, site).start(there.get());
-            new Waiting(cloud, tag).untilRunning(there.get().instanceId());
+            new InstanceReconciler(cloud, tag, site).start(there.get());
+            new InstanceWaiter(cloud, tag).untilRunning(there.get().instanceId());
         }
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Cloud cloud = cloud(site);
-        Optional<String> id = new Instances(cloud).of(tag).map(Instance::instanceId);
+        Ec2Region cloud = cloud(site);
+        Optional<String> id = new Ec2Instances(cloud).of(tag).map(Instance::instanceId);
         if (id.isPresent()) {
             cloud.ask("StopInstances", ec2 -> ec2.stopInstances(request -> request.instanceIds(id.get())));
-            new Waiting(cloud, tag).untilStopped(id.get());
+            new InstanceWaiter(cloud, tag).untilStopped(id.get());
         }
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Cloud cloud = cloud(site);
-        for (Instance instance : new Instances(cloud).all(tag)) {
-            if (Instances.lives(instance)) {
+        Ec2Region cloud = cloud(site);
+        for (Instance instance : new Ec2Instances(cloud).all(tag)) {
+            if (Ec2Instances.lives(instance)) {
                 cloud.ask(
                         "TerminateInstances",
                         ec2 -> ec2.terminateInstances(request -> request.instanceIds(instance.instanceId())));
             }
             if (instance.state().name() != InstanceStateName.TERMINATED) {
-                new Waiting(cloud, tag).untilGone(instance.instanceId());
+                new InstanceWaiter(cloud, tag).untilGone(instance.instanceId());
             }
         }
-        Groups groups = new Groups(cloud);
+        Ec2SecurityGroups groups = new Ec2SecurityGroups(cloud);
         Optional<SecurityGroup> own = groups.of(tag);
         if (own.isPresent()) {
             groups.remove(own.get());
@@ -145,31 +145,31 @@ final class Ec2Hosts {
         ReentrantReadWriteLock gate = gate(cloud, tag);
         gate.writeLock().lockInterruptibly();
         try {
-            if (new Instances(cloud).noneOf(tag.owner())) {
+            if (new Ec2Instances(cloud).noneOf(tag.owner())) {
                 groups.removeShared(tag.owner());
-                Login.of(site).made().remove();
+                Ec2KeyPair.of(site).made().remove();
             }
         } finally {
             gate.writeLock().unlock();
         }
     }
 
-    private String make(Cloud cloud, Site site, HostTag tag) throws RemoteException, InterruptedException {
+    private String make(Ec2Region cloud, Site site, HostTag tag) throws RemoteException, InterruptedException {
         AwsSettings settings = new AwsSettings(site.settings());
-        Place place = Place.choose(cloud, settings, tag.name());
+        Ec2Placement place = Ec2Placement.choose(cloud, settings, tag.name());
         ReentrantReadWriteLock gate = gate(cloud, tag);
         gate.readLock().lockInterruptibly();
         try {
             List<String> written = settings.texts("security_groups");
-            List<String> groups = written.isEmpty() ? new Groups(cloud).ensure(tag, settings, place.vpc()) : written;
-            return new NewInstance(cloud, tag, settings, Login.of(site).publicLine()).start(place, groups);
+            List<String> groups = written.isEmpty() ? new Ec2SecurityGroups(cloud).ensure(tag, settings, place.vpc()) : written;
+            return new InstanceLauncher(cloud, tag, settings, Ec2KeyPair.of(site).publicLine()).start(place, groups);
         } finally {
             gate.readLock().unlock();
         }
     }
 
     private static Found found(Site site, Instance instance) {
-        Way way = Way.of(site);
+        InstanceAccess way = InstanceAccess.of(site);
         boolean running = instance.state().name() == InstanceStateName.RUNNING;
         return new Found(
                 instance.instanceId(),
@@ -187,17 +187,17 @@ final class Ec2Hosts {
     /** Those that are written, as they are now; what others have added is nobody's business here. */
     private static Entries tags(AwsSettings settings, Instance instance) {
         SortedMap<String, String> written = settings.tags();
-        TreeMap<String, String> now = new TreeMap<>(Instances.marks(instance).tags());
+        TreeMap<String, String> now = new TreeMap<>(Ec2Instances.marks(instance).tags());
         now.keySet().retainAll(written.keySet());
         return written.isEmpty() ? Entries.NONE : Entries.of(Map.of("tags", Values.textEntries(now)));
     }
 
-    private Cloud cloud(Site site) throws NotSetUp {
+    private Ec2Region cloud(Site site) throws DriverUnavailableException {
         AwsSettings settings = new AwsSettings(site.settings());
         return clouds.in(settings.region(), settings.text("endpoint"));
     }
 
-    private ReentrantReadWriteLock gate(Cloud cloud, HostTag tag) {
+    private ReentrantReadWriteLock gate(Ec2Region cloud, HostTag tag) {
         return gates.computeIfAbsent(new Home(tag.owner(), cloud), home -> new ReentrantReadWriteLock());
     }
 }

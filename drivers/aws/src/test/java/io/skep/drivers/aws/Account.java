@@ -59,7 +59,7 @@ record Account(StrictEc2 way, Ec2Client plain) {
     }
 
     Driver driver(StrictEc2 through) {
-        return new AwsDriver(() -> new Ec2Hosts(new Clouds(through, CREDENTIALS, SHORT)));
+        return new AwsDriver(() -> new Ec2Hosts(new Ec2Clients(through, CREDENTIALS, SHORT)));
     }
 
     static Map<String, Value> settings(Map<String, ? extends Value> more) {
@@ -72,7 +72,7 @@ record Account(StrictEc2 way, Ec2Client plain) {
     List<Instance> instances(String topology) {
         return plain.describeInstances(request -> request.filters(of(topology))).reservations().stream()
                 .flatMap(each -> each.instances().stream())
-                .filter(Instances::lives)
+                .filter(Ec2Instances::lives)
                 .toList();
     }
 
@@ -92,6 +92,6 @@ record Account(StrictEc2 way, Ec2Client plain) {
     }
 
     private static Filter of(String topology) {
-        return Marks.filter(Ownership.TOPOLOGY_LABEL, topology);
+        return Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, topology);
     }
 }

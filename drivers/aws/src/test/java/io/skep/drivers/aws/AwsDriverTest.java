@@ -2,7 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.contract.ExampleTrial;
+import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.text.value.Value;
 import java.util.Map;
@@ -46,7 +46,7 @@ class AwsDriverTest extends PoweredContract {
                         .maxCount(1)
                         .tagSpecifications(TagSpecification.builder()
                                 .resourceType(ResourceType.INSTANCE)
-                                .tags(new Marks(Map.of(Marks.NAME, Marks.nameOf(tag))).list())
+                                .tags(new Ec2Tags(Map.of(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).list())
                                 .build()));
         return foreignNow(tag);
     }
@@ -54,7 +54,7 @@ class AwsDriverTest extends PoweredContract {
     @Override
     protected Object foreignNow(HostTag tag) {
         return account.plain()
-                .describeInstances(request -> request.filters(Marks.filter(Marks.NAME, Marks.nameOf(tag))))
+                .describeInstances(request -> request.filters(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))))
                 .reservations()
                 .toString();
     }
@@ -68,6 +68,6 @@ class AwsDriverTest extends PoweredContract {
                 "test",
                 "AWS_ENDPOINT_URL",
                 MotoServer.shared().address().toString());
-        new ExampleTrial("aws", folder, environment).run(text -> text.replace("aws-example", topology), this::objects);
+        new ExampleRunner("aws", folder, environment).run(text -> text.replace("aws-example", topology), this::objects);
     }
 }

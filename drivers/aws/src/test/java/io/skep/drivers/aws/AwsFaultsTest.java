@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.drivers.Driver;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.contract.DriverContract.Killed;
 import io.skep.drivers.contract.Sites;
-import io.skep.plans.remote.OutOfRoom;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.file.Path;
@@ -183,7 +183,7 @@ class AwsFaultsTest {
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
                 .hasMessage("No t3.small is to be had in " + place + " (" + code + ")")
-                .isInstanceOfSatisfying(OutOfRoom.class, full -> {
+                .isInstanceOfSatisfying(CapacityException.class, full -> {
                     assertThat(full.retryable()).isFalse();
                     assertThat(full.shortage().advice()).contains(advice);
                 });
@@ -209,7 +209,7 @@ class AwsFaultsTest {
 
     @Test
     void without_credentials_nothing_is_said_about_hosts_but_what_to_type() {
-        Clouds nobody = new Clouds(
+        Ec2Clients nobody = new Ec2Clients(
                 ec2,
                 () -> {
                     throw SdkClientException.create("none in the chain");
@@ -218,7 +218,7 @@ class AwsFaultsTest {
         Driver driver = new AwsDriver(() -> new Ec2Hosts(nobody));
 
         assertThatThrownBy(() -> driver.find(site(), tag("alpha")))
-                .isInstanceOf(NotSetUp.class)
+                .isInstanceOf(DriverUnavailableException.class)
                 .hasMessageContaining("AWS_ACCESS_KEY_ID")
                 .hasMessageContaining("aws configure");
         assertThat(ec2.hosts).isEmpty();

@@ -79,7 +79,7 @@ class AwsGroupsTest {
     @Test
     void rules_follow_their_settings_and_those_added_by_hand_stay() throws Exception {
         create(Map.of());
-        String own = new Groups(new Cloud(account.plain(), Account.REGION, Patience.USUAL))
+        String own = new Ec2SecurityGroups(new Ec2Region(account.plain(), Account.REGION, Patience.USUAL))
                 .of(tag())
                 .orElseThrow()
                 .groupId();
@@ -99,10 +99,10 @@ class AwsGroupsTest {
     private List<String> rules() {
         return account
                 .plain()
-                .describeSecurityGroups(request -> request.filters(Marks.filter(Ownership.TOPOLOGY_LABEL, topology)))
+                .describeSecurityGroups(request -> request.filters(Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, topology)))
                 .securityGroups()
                 .stream()
-                .flatMap(group -> Rule.of(group).stream())
+                .flatMap(group -> IngressRule.of(group).stream())
                 .map(rule -> rule.ports().protocol() + " " + rule.ports().first() + "-"
                         + rule.ports().last() + " " + (rule.source().startsWith("sg-") ? "members" : rule.source()))
                 .toList();

@@ -158,9 +158,9 @@ class AwsRequestsTest {
         Found host = create(tags);
         account.plain()
                 .createTags(request ->
-                        request.resources(host.id()).tags(new Marks(Map.of("team", "nobody", "cost", "low")).list()));
+                        request.resources(host.id()).tags(new Ec2Tags(Map.of("team", "nobody", "cost", "low")).list()));
         account.plain()
-                .deleteTags(request -> request.resources(host.id()).tags(new Marks(Map.of("stage", "test")).list()));
+                .deleteTags(request -> request.resources(host.id()).tags(new Ec2Tags(Map.of("stage", "test")).list()));
 
         assertThat(account.driver()
                         .find(site(tags), tag())
@@ -169,14 +169,14 @@ class AwsRequestsTest {
                         .get("tags"))
                 .isEqualTo(Values.textEntries(Map.of("team", "nobody")));
         assertThat(create(tags).settings().get("tags")).isEqualTo(tags.get("tags"));
-        assertThat(Instances.marks(account.instances(topology).getFirst()).text("cost"))
+        assertThat(Ec2Instances.marks(account.instances(topology).getFirst()).text("cost"))
                 .isEqualTo("low");
     }
 
     @Test
     void a_host_whose_login_key_is_elsewhere_says_where_to_take_it_from() throws Exception {
         create(Map.of());
-        Login.of(site(Map.of())).made().remove();
+        Ec2KeyPair.of(site(Map.of())).made().remove();
 
         assertThat(account.driver().find(site(Map.of()), tag()))
                 .map(Found::ready)

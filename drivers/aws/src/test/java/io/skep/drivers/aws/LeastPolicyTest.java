@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.contract.Sites;
-import io.skep.plans.text.eval.function.JsonReading;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -45,7 +45,7 @@ class LeastPolicyTest {
         Found host = driver.create(first, tag);
         assertThat(driver.find(first, tag)).contains(host);
         assertThat(driver.ours(first)).hasSize(1);
-        ((Powered) driver).power(first, tag, Powered.Power.OFF);
+        ((PowerControl) driver).power(first, tag, PowerControl.Power.OFF);
         driver.create(changed, tag);
         driver.destroy(changed, tag);
 
@@ -57,7 +57,7 @@ class LeastPolicyTest {
     private static List<String> allowed() throws IOException {
         String guide = Files.readString(Path.of("..", "..", "docs", "aws.md"));
         int start = guide.indexOf(BEGINNING) + BEGINNING.length();
-        Value policy = JsonReading.value(guide.substring(start, guide.indexOf("```", start)));
+        Value policy = JsonDecoder.value(guide.substring(start, guide.indexOf("```", start)));
         return Values.itemsOf((Entries) policy, "Statement").stream()
                 .map(Entries.class::cast)
                 .flatMap(statement -> Stream.concat(

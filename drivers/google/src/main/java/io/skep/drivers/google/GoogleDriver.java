@@ -3,7 +3,7 @@ package io.skep.drivers.google;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.drivers.machine.Plugin.Power;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * Hosts are instances of Google Compute Engine. Google's client is loaded when a host is first looked for: what a topology is read with works
  * without it.
  */
-public final class GoogleDriver implements Driver, Powered {
+public final class GoogleDriver implements Driver, PowerControl {
 
     private final Supplier<GoogleHosts> opening;
     private @Nullable GoogleHosts hosts;
 
     /** The driver with the user's own credentials. */
     public GoogleDriver() {
-        this(() -> new GoogleHosts(new ClientClouds(Pace.real()), System.getenv(), Pace.real()));
+        this(() -> new GoogleHosts(new SdkComputeApiFactory(Pace.real()), System.getenv(), Pace.real()));
     }
 
     GoogleDriver(Supplier<GoogleHosts> opening) {
@@ -68,14 +68,14 @@ public final class GoogleDriver implements Driver, Powered {
 
     @Override
     public List<String> problems(Entries settings) {
-        return SettingProblems.of(settings);
+        return GoogleSettingsValidator.of(settings);
     }
 
     /** The project becomes part of the plan and the state: another shell must not look for the host elsewhere. */
     @Override
     public Entries completed(Entries settings, Beside beside) {
         return settings.get("project") instanceof Value.Nothing
-                ? settings.with("project", Values.text(new Project(beside.environment()).need()))
+                ? settings.with("project", Values.text(new DefaultProject(beside.environment()).need()))
                 : settings;
     }
 

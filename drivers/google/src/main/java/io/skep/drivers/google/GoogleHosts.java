@@ -2,10 +2,10 @@ package io.skep.drivers.google;
 
 import com.google.cloud.compute.v1.Firewall;
 import com.google.cloud.compute.v1.Instance;
+import io.skep.drivers.DriverUnavailableException;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
 import io.skep.plans.apply.Ownership;
@@ -25,13 +25,13 @@ final class GoogleHosts {
 
     static final String DRIVER = "google";
 
-    private final Clouds clouds;
+    private final ComputeApiFactory clouds;
     private final Map<String, String> environment;
     private final Pace pace;
     // Shared by all who make hosts; alone for the one who removes rules that no host needs.
     private final Map<Ownership, ReadWriteLock> gates = new ConcurrentHashMap<>();
 
-    GoogleHosts(Clouds clouds, Map<String, String> environment, Pace pace) {
+    GoogleHosts(ComputeApiFactory clouds, Map<String, String> environment, Pace pace) {
         this.clouds = clouds;
         this.environment = environment;
         this.pace = pace;
@@ -42,7 +42,7 @@ final class GoogleHosts {
         if (settings.open("project")) {
             return Optional.empty(); // nothing can be in a project that is not known yet
         }
-        Fleet fleet = fleet(site);
+        TopologyInstances fleet = fleet(site);
         Optional<Instance> instance = fleet.instance(tag);
         if (instance.isEmpty()) {
             Optional<String> zone = settings.zone(tag.name());
@@ -51,7 +51,7 @@ final class GoogleHosts {
             }
             return Optional.empty();
         }
-        return Optional.of(SeenHost.of(fleet, site, tag, instance.get()).found());
+        return Optional.of(ObservedInstance.of(fleet, site, tag, instance.get()).found());
     }
 
     Optional<String> remains(Site site) throws RemoteException {
@@ -64,34 +64,34 @@ final class GoogleHosts {
     }
 
     List<Tagged> ours(Site site) throws RemoteException {
-        String project = new Project(environment)
+        String project = new DefaultProject(environment)
                 .find()
-                .orElseThrow(() -> new NotSetUp("no Google project is named in the environment"));
-        Cloud cloud = listing(project);
+                .orElseThrow(() -> new DriverUnavailableException("no Google project is named in the environment"));
+        ComputeApi cloud = listing(project);
         List<Tagged> ours = new ArrayList<>();
-        for (Instance instance : cloud.instances(Marks.filter(site.owner().topology()))) {
-            Optional<HostTag> tag = Marks.of(instance)
+        for (Instance instance : cloud.instances(GoogleLabels.filter(site.owner().topology()))) {
+            Optional<HostTag> tag = GoogleLabels.of(instance)
                     .filter(its -> its.owner().topology().equals(site.owner().topology()));
             if (tag.isPresent()) {
-                Fleet fleet = new Fleet(cloud, tag.get().owner());
+                TopologyInstances fleet = new TopologyInstances(cloud, tag.get().owner());
                 ours.add(new Tagged(
-                        tag.get(), SeenHost.of(fleet, site, tag.get(), instance).found()));
+                        tag.get(), ObservedInstance.of(fleet, site, tag.get(), instance).found()));
             }
         }
         return ours;
     }
 
-    private Cloud listing(String project) throws RemoteException {
+    private ComputeApi listing(String project) throws RemoteException {
         try {
             return clouds.of(project, Optional.empty());
-        } catch (NoCredentials missing) {
-            throw new NotSetUp(String.valueOf(missing.getMessage()));
+        } catch (MissingCredentialsException missing) {
+            throw new DriverUnavailableException(String.valueOf(missing.getMessage()));
         }
     }
 
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Fleet fleet = fleet(site);
-        HostCreation creation = new HostCreation(fleet, site, tag, pace);
+        TopologyInstances fleet = fleet(site);
+        InstanceCreator creation = new InstanceCreator(fleet, site, tag, pace);
         Lock arriving = gate(fleet).readLock();
         arriving.lockInterruptibly();
         try {
@@ -109,15 +109,15 @@ final class GoogleHosts {
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new HostCreation(fleet(site), site, tag, pace).start();
+        new InstanceCreator(fleet(site), site, tag, pace).start();
     }
 
     void stop(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        new HostCreation(fleet(site), site, tag, pace).stop();
+        new InstanceCreator(fleet(site), site, tag, pace).stop();
     }
 
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
-        Fleet fleet = fleet(site);
+        TopologyInstances fleet = fleet(site);
         Optional<Instance> instance = fleet.instance(tag);
         if (instance.isPresent()) {
             fleet.cloud().delete(instance.get());
@@ -126,7 +126,7 @@ final class GoogleHosts {
     }
 
     /** Removes what no host needs any more; who makes no rules may not even be allowed to see them. */
-    private void tidy(Fleet fleet, Site site, boolean rules) throws RemoteException, InterruptedException {
+    private void tidy(TopologyInstances fleet, Site site, boolean rules) throws RemoteException, InterruptedException {
         Lock alone = gate(fleet).writeLock();
         alone.lockInterruptibly();
         try {
@@ -141,13 +141,13 @@ final class GoogleHosts {
         }
     }
 
-    private ReadWriteLock gate(Fleet fleet) {
+    private ReadWriteLock gate(TopologyInstances fleet) {
         return gates.computeIfAbsent(fleet.owner(), _ -> new ReentrantReadWriteLock());
     }
 
-    private Fleet fleet(Site site) throws RemoteException {
+    private TopologyInstances fleet(Site site) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
-        String project = settings.text("project").orElseGet(() -> new Project(environment).need());
-        return new Fleet(clouds.of(project, settings.text("endpoint")), site.owner());
+        String project = settings.text("project").orElseGet(() -> new DefaultProject(environment).need());
+        return new TopologyInstances(clouds.of(project, settings.text("endpoint")), site.owner());
     }
 }

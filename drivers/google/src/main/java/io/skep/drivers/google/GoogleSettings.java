@@ -2,7 +2,7 @@ package io.skep.drivers.google;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
@@ -18,7 +18,7 @@ record GoogleSettings(Entries written) {
 
     /** Whether it waits for something that does not exist yet. */
     boolean open(String name) {
-        return !Opaque.origins(List.of(written.get(name))).isEmpty();
+        return !OpaqueValues.origins(List.of(written.get(name))).isEmpty();
     }
 
     Optional<String> text(String name) {

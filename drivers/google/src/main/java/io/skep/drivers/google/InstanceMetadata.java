@@ -12,28 +12,28 @@ import java.util.TreeMap;
 /** The metadata of a host's instance: its marks, who may log in, the public half of its host key, and what the user wants there. */
 record InstanceMetadata(Map<String, String> texts) {
 
-    static final String HOST_KEY = Marks.PREFIX + "host-key";
-    static final String USER = Marks.PREFIX + "user";
-    static final String SETTINGS = Marks.PREFIX + "settings";
+    static final String HOST_KEY = GoogleLabels.PREFIX + "host-key";
+    static final String USER = GoogleLabels.PREFIX + "user";
+    static final String SETTINGS = GoogleLabels.PREFIX + "settings";
 
     /** Names of what the user wants there, so that what is no longer wanted goes and what others put there stays. */
-    private static final String WRITTEN = Marks.PREFIX + "written";
+    private static final String WRITTEN = GoogleLabels.PREFIX + "written";
 
     private static final String SSH_KEYS = "ssh-keys";
     private static final String GUEST_ATTRIBUTES = "enable-guest-attributes";
 
     static InstanceMetadata of(Instance instance) {
-        return new InstanceMetadata(Marks.metadata(instance));
+        return new InstanceMetadata(GoogleLabels.metadata(instance));
     }
 
     /** What a host has for as long as it is there. */
     static InstanceMetadata lasting(HostTag tag, GoogleSettings settings, String hostKeyLine, String loginLine) {
         TreeMap<String, String> texts = new TreeMap<>(Values.textMapOf(settings.written(), "metadata"));
         texts.put(WRITTEN, String.join(",", texts.keySet()));
-        texts.putAll(Marks.metadata(tag));
+        texts.putAll(GoogleLabels.metadata(tag));
         texts.put(HOST_KEY, hostKeyLine);
         texts.put(USER, settings.user());
-        texts.put(SETTINGS, SettingsText.of(settings.written()));
+        texts.put(SETTINGS, SettingsJson.of(settings.written()));
         texts.put(SSH_KEYS, settings.user() + ":" + loginLine);
         // With OS Login, which a whole project may have on, Google's agent would not look at ssh-keys.
         texts.put("enable-oslogin", "FALSE");

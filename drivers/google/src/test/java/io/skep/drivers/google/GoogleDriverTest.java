@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import io.skep.drivers.Driver;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.contract.ExampleTrial;
+import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.fake.FakePace;
@@ -38,7 +38,7 @@ class GoogleDriverTest extends PoweredContract {
     }
 
     private static Driver driver(Pace pace, String endpoint) {
-        ClientClouds clouds = new ClientClouds(pace);
+        SdkComputeApiFactory clouds = new SdkComputeApiFactory(pace);
         return new GoogleDriver(
                 () -> new GoogleHosts((project, _) -> clouds.of(project, Optional.of(endpoint)), Map.of(), pace));
     }
@@ -83,16 +83,16 @@ class GoogleDriverTest extends PoweredContract {
     @Override
     protected Object foreign(HostTag tag) {
         JsonObject instance = new JsonObject();
-        instance.addProperty("name", Names.of(tag));
+        instance.addProperty("name", GoogleNames.of(tag));
         instance.addProperty("zone", "zones/europe-west1-b");
         instance.addProperty("status", "RUNNING");
-        compute.instances.all.put("zones/europe-west1-b/instances/" + Names.of(tag), instance);
+        compute.instances.all.put("zones/europe-west1-b/instances/" + GoogleNames.of(tag), instance);
         return foreignNow(tag);
     }
 
     @Override
     protected Object foreignNow(HostTag tag) {
-        return String.valueOf(compute.instances.all.get("zones/europe-west1-b/instances/" + Names.of(tag)));
+        return String.valueOf(compute.instances.all.get("zones/europe-west1-b/instances/" + GoogleNames.of(tag)));
     }
 
     @Test
@@ -127,7 +127,7 @@ class GoogleDriverTest extends PoweredContract {
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
         String block = "driver \"google\" {";
-        new ExampleTrial("google", folder, Map.of("SKEP_VAR_project", "acme"))
+        new ExampleRunner("google", folder, Map.of("SKEP_VAR_project", "acme"))
                 .run(text -> text.replace(block, block + "\nendpoint = \"" + compute.endpoint() + "\""), this::objects);
     }
 }

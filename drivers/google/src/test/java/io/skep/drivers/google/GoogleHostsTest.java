@@ -11,10 +11,10 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.contract.Sites;
 import io.skep.plans.fake.FakePace;
+import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.Jump;
-import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
@@ -54,7 +54,7 @@ class GoogleHostsTest {
     @BeforeEach
     void open() {
         sites = new Sites(folder, "shop", "f81d4fae-7dec-11d0-a765-00a0c91e6bf6");
-        ClientClouds clouds = new ClientClouds(new FakePace());
+        SdkComputeApiFactory clouds = new SdkComputeApiFactory(new FakePace());
         driver = new GoogleDriver(() -> new GoogleHosts(
                 (project, _) -> clouds.of(project, Optional.of(compute.endpoint())),
                 Map.of("GOOGLE_CLOUD_PROJECT", "acme"),
@@ -289,7 +289,7 @@ class GoogleHostsTest {
         compute.operations.failure = new String[] {word, "Limit: 8.0."};
         assertThatThrownBy(() -> create("beta", USUAL))
                 .hasMessage("No e2-small is to be had in " + place + " (" + word + ")")
-                .isInstanceOfSatisfying(OutOfRoom.class, full -> {
+                .isInstanceOfSatisfying(CapacityException.class, full -> {
                     assertThat(full.shortage().said()).isEqualTo("Limit: 8.0.");
                     assertThat(full.shortage().advice()).contains(advice);
                 });

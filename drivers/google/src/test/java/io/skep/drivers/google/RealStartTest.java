@@ -7,7 +7,7 @@ import io.skep.drivers.SshKey;
 import io.skep.drivers.contract.Sites;
 import io.skep.drivers.lab.LabDriver;
 import io.skep.plans.local.LocalProcess;
-import io.skep.plans.remote.Output;
+import io.skep.plans.remote.CommandResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class RealStartTest {
     }
 
     private static String run(List<String> words, String input) throws Exception {
-        Output output = LocalProcess.quiet(words, LIMIT)
+        CommandResult output = LocalProcess.quiet(words, LIMIT)
                 .fed(input.getBytes(StandardCharsets.UTF_8))
                 .run();
         assertThat(output.exit()).as(output.err()).isZero();

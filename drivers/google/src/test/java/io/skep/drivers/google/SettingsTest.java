@@ -26,13 +26,13 @@ class SettingsTest {
     private static List<String> problems(Map<String, ? extends Value> more) {
         Map<String, Value> all = new TreeMap<>(USUAL);
         all.putAll(more);
-        return SettingProblems.of(Entries.of(all));
+        return GoogleSettingsValidator.of(Entries.of(all));
     }
 
     @Test
     void a_host_needs_a_place_and_somebody_who_may_log_in() {
         assertThat(problems(Map.of())).isEmpty();
-        assertThat(SettingProblems.of(Entries.NONE))
+        assertThat(GoogleSettingsValidator.of(Entries.NONE))
                 .satisfiesExactly(
                         place -> assertThat(place).contains("zone = \"europe-west1-b\""),
                         way -> assertThat(way).contains("ssh_from = [\"203.0.113.7/32\"]"));
@@ -89,16 +89,16 @@ class SettingsTest {
 
     @Test
     void any_text_becomes_a_name_and_a_label_and_different_ones_stay_different() {
-        assertThat(Names.name("shop-alpha")).isEqualTo("shop-alpha");
-        assertThat(Names.label("f81d4fae-7dec")).isEqualTo("f81d4fae-7dec");
+        assertThat(GoogleNames.name("shop-alpha")).isEqualTo("shop-alpha");
+        assertThat(GoogleNames.label("f81d4fae-7dec")).isEqualTo("f81d4fae-7dec");
         List<String> texts =
                 List.of("host.worker[\"a\"]", "host.worker[\"A\"]", "Ünï", "9", "x".repeat(80), "x".repeat(81));
         assertThat(texts)
-                .extracting(Names::label)
+                .extracting(GoogleNames::label)
                 .doesNotHaveDuplicates()
                 .allMatch(each -> each.matches("[-_a-z0-9]{1,63}"));
         assertThat(texts)
-                .extracting(Names::name)
+                .extracting(GoogleNames::name)
                 .doesNotHaveDuplicates()
                 .allMatch(each -> each.matches("[a-z][-a-z0-9]{0,61}[a-z0-9]"));
     }
@@ -108,7 +108,7 @@ class SettingsTest {
         GoogleSettings settings = new GoogleSettings(Entries.of(Map.of(
                 "ssh_from", Values.texts(List.of("198.51.100.7/32")),
                 "open_ports", Values.texts(List.of("443", "8000-8010/udp")))));
-        assertThat(Rules.of(new Ownership("shop", "one"), settings))
+        assertThat(FirewallRules.of(new Ownership("shop", "one"), settings))
                 .extracting(rule -> rule.getSourceRangesList() + " "
                         + rule.getAllowedList().stream()
                                 .map(each -> each.getIPProtocol() + each.getPortsList())
@@ -118,22 +118,22 @@ class SettingsTest {
                         "[] [tcp[22, 2377, 7946], udp[4789, 7946], esp[], icmp[]]",
                         "[198.51.100.7/32] [tcp[22]]",
                         "[0.0.0.0/0] [tcp[443], udp[8000-8010]]");
-        assertThat(Rules.of(new Ownership("shop", "one"), settings))
+        assertThat(FirewallRules.of(new Ownership("shop", "one"), settings))
                 .extracting(rule -> rule.getName())
-                .doesNotContainAnyElementsOf(Rules.of(new Ownership("shop", "two"), settings).stream()
+                .doesNotContainAnyElementsOf(FirewallRules.of(new Ownership("shop", "two"), settings).stream()
                         .map(rule -> rule.getName())
                         .toList());
     }
 
     @Test
     void the_project_comes_from_the_environment_or_the_credentials_file(@TempDir Path home) throws Exception {
-        assertThatThrownBy(() -> new Project(Map.of("HOME", home.toString())).need())
+        assertThatThrownBy(() -> new DefaultProject(Map.of("HOME", home.toString())).need())
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("export GOOGLE_CLOUD_PROJECT=my-project");
-        assertThat(new Project(Map.of("GOOGLE_CLOUD_PROJECT", "acme")).need()).isEqualTo("acme");
+        assertThat(new DefaultProject(Map.of("GOOGLE_CLOUD_PROJECT", "acme")).need()).isEqualTo("acme");
         Path key = Files.writeString(
                 home.resolve("key.json"), "{\"type\": \"service_account\", \"project_id\": \"of-key\"}");
-        assertThat(new Project(Map.of("GOOGLE_APPLICATION_CREDENTIALS", key.toString())).need())
+        assertThat(new DefaultProject(Map.of("GOOGLE_APPLICATION_CREDENTIALS", key.toString())).need())
                 .isEqualTo("of-key");
     }
 }

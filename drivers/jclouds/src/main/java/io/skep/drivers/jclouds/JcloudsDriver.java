@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
-/** Hosts of the clouds that {@link Provider} lists. No class of jclouds is loaded before a cloud is asked. */
+/** Hosts of the clouds that {@link JcloudsProvider} lists. No class of jclouds is loaded before a cloud is asked. */
 public final class JcloudsDriver implements Driver {
 
-    private record Place(Provider provider, Optional<String> endpoint) {
+    private record Place(JcloudsProvider provider, Optional<String> endpoint) {
         /** Fit for a file. */
         String keyName() {
             return (provider.id() + endpoint.map(url -> "-" + url).orElse("")).replaceAll("[^A-Za-z0-9.]+", "-");
@@ -26,8 +26,8 @@ public final class JcloudsDriver implements Driver {
     }
 
     private final Map<String, String> environment;
-    private final BiFunction<Provider, Optional<String>, Nodes> opening;
-    private final Map<Place, CloudHosts> clouds = new ConcurrentHashMap<>();
+    private final BiFunction<JcloudsProvider, Optional<String>, NodeService> opening;
+    private final Map<Place, JcloudsHosts> clouds = new ConcurrentHashMap<>();
 
     /** The driver for whom the environment names. */
     public JcloudsDriver() {
@@ -35,10 +35,10 @@ public final class JcloudsDriver implements Driver {
     }
 
     JcloudsDriver(Map<String, String> environment) {
-        this(environment, (provider, endpoint) -> CloudNodes.open(provider, endpoint, environment));
+        this(environment, (provider, endpoint) -> ComputeServiceNodes.open(provider, endpoint, environment));
     }
 
-    JcloudsDriver(Map<String, String> environment, BiFunction<Provider, Optional<String>, Nodes> opening) {
+    JcloudsDriver(Map<String, String> environment, BiFunction<JcloudsProvider, Optional<String>, NodeService> opening) {
         this.environment = environment;
         this.opening = opening;
     }
@@ -72,7 +72,7 @@ public final class JcloudsDriver implements Driver {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();
-        for (Provider provider : Provider.values()) {
+        for (JcloudsProvider provider : JcloudsProvider.values()) {
             if (provider.usable(environment)) {
                 try {
                     ours.addAll(hosts(new Place(provider, Optional.empty())).ours(site));
@@ -94,13 +94,13 @@ public final class JcloudsDriver implements Driver {
         hosts(site).destroy(site, tag);
     }
 
-    private CloudHosts hosts(Site site) {
+    private JcloudsHosts hosts(Site site) {
         JcloudsSettings settings = new JcloudsSettings(site.settings());
         return hosts(new Place(settings.provider(), settings.text("endpoint")));
     }
 
-    private CloudHosts hosts(Place place) {
+    private JcloudsHosts hosts(Place place) {
         return clouds.computeIfAbsent(
-                place, key -> new CloudHosts(opening.apply(key.provider(), key.endpoint()), key.keyName()));
+                place, key -> new JcloudsHosts(opening.apply(key.provider(), key.endpoint()), key.keyName()));
     }
 }

@@ -23,7 +23,7 @@ record JcloudsSettings(Entries written) {
     private static final Type TEXTS = new Type.ListOf(new Type.Text(), false);
 
     static final Schema SCHEMA = Schema.of(
-            required("provider", new Type.OneOf(Provider.ids()), "The jclouds provider or API ID.")
+            required("provider", new Type.OneOf(JcloudsProvider.ids()), "The jclouds provider or API ID.")
                     .replacing(),
             optional(
                             "endpoint",
@@ -58,8 +58,8 @@ record JcloudsSettings(Entries written) {
         return Values.textOf(written, name);
     }
 
-    Provider provider() {
-        return Provider.named(text("provider").orElse(""));
+    JcloudsProvider provider() {
+        return JcloudsProvider.named(text("provider").orElse(""));
     }
 
     List<String> texts(String name) {

@@ -1,4 +1,4 @@
-/** Hosts of clouds that have no driver of their own, through Apache jclouds. Only {@link io.skep.drivers.jclouds.CloudNodes} and what it uses name its classes. */
+/** Hosts of clouds that have no driver of their own, through Apache jclouds. Only {@link io.skep.drivers.jclouds.ComputeServiceNodes} and what it uses name its classes. */
 @NullMarked
 package io.skep.drivers.jclouds;
 

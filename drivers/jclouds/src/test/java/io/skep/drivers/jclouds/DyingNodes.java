@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Asks a cloud and dies after a number of acts that changed something. */
-record DyingNodes(Nodes real, AtomicInteger left) implements Nodes {
+record DyingNodes(NodeService real, AtomicInteger left) implements NodeService {
 
     private void done(String act) {
         if (left.decrementAndGet() == 0) {
@@ -16,7 +16,7 @@ record DyingNodes(Nodes real, AtomicInteger left) implements Nodes {
     }
 
     @Override
-    public List<Node> list() throws RemoteException, InterruptedException {
+    public List<CloudNode> list() throws RemoteException, InterruptedException {
         return real.list();
     }
 

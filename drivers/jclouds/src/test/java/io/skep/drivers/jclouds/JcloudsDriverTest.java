@@ -44,7 +44,7 @@ class JcloudsDriverTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) throws Exception {
-        cloud.makeByHand(Marks.nameOf(tag));
+        cloud.makeByHand(JcloudsMetadata.nameOf(tag));
         return foreignNow(tag);
     }
 
@@ -78,27 +78,27 @@ class JcloudsDriverTest extends DriverContract {
         Site site = sites().site(settings());
         ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
         FutureTask<String> going = new FutureTask<>(() -> {
-            new CloudHosts(cloud.nodes(), "openstack-nova", gate).destroy(site, sites().tag("alpha"));
+            new JcloudsHosts(cloud.nodes(), "openstack-nova", gate).destroy(site, sites().tag("alpha"));
             return "gone";
         });
-        Nodes slow = new CloudNodes(Provider.OPENSTACK, cloud.service, (options, userData) -> {
+        NodeService slow = new ComputeServiceNodes(JcloudsProvider.OPENSTACK, cloud.service, (options, userData) -> {
             Thread.ofPlatform().start(going);
             while (!going.isDone() && !gate.hasQueuedThreads()) {
                 Thread.onSpinWait();
             }
         });
 
-        new CloudHosts(slow, "openstack-nova", gate).create(site, sites().tag("beta"));
+        new JcloudsHosts(slow, "openstack-nova", gate).create(site, sites().tag("beta"));
 
         assertThat(going.get()).isEqualTo("gone");
         assertThat(driver().find(site, sites().tag("beta"))).map(Found::ready).contains(true);
     }
 
     /** A cloud that does not answer. */
-    private record Silent() implements Nodes {
+    private record Silent() implements NodeService {
 
         @Override
-        public List<Node> list() throws RemoteException {
+        public List<CloudNode> list() throws RemoteException {
             throw new RemoteException("CloudStack does not answer", true);
         }
 
@@ -124,7 +124,7 @@ class JcloudsDriverTest extends DriverContract {
                 "OS_AUTH_URL", "a",
                 "OS_PROJECT_NAME", "n");
         Driver driver = new JcloudsDriver(
-                both, (provider, endpoint) -> provider == Provider.OPENSTACK ? cloud.nodes() : new Silent());
+                both, (provider, endpoint) -> provider == JcloudsProvider.OPENSTACK ? cloud.nodes() : new Silent());
         Site site = sites().site(settings());
         List<String> unasked = new ArrayList<>();
         Site listing = new Site(site.owner(), site.folder(), site.ownFolder(), Entries.NONE, unasked::add);

@@ -6,7 +6,7 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.DriverContract;
-import io.skep.drivers.contract.ExampleTrial;
+import io.skep.drivers.contract.ExampleRunner;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** The driver keeps the contract through all of jclouds' code for OpenStack, down to HTTP. */
 class NovaTest extends DriverContract {
     private final Nova nova = new Nova();
-    private final Nodes nodes = CloudNodes.open(Provider.OPENSTACK, Optional.empty(), nova.environment());
+    private final NodeService nodes = ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
 
     NovaTest() throws IOException {}
 
@@ -50,7 +50,7 @@ class NovaTest extends DriverContract {
 
     @Override
     protected Object foreign(HostTag tag) {
-        nova.add(Marks.nameOf(tag));
+        nova.add(JcloudsMetadata.nameOf(tag));
         return foreignNow(tag);
     }
 
@@ -110,7 +110,7 @@ class NovaTest extends DriverContract {
     @Tag("clouds")
     @Test
     void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
-        new ExampleTrial("jclouds", folder, nova.environment())
+        new ExampleRunner("jclouds", folder, nova.environment())
                 .run(text -> text.replace("\"cloudstack\"", "\"openstack-nova\""), this::objects);
     }
 }

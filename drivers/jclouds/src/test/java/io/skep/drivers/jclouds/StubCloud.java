@@ -19,8 +19,8 @@ final class StubCloud {
             .getComputeService();
 
     /** The machines as the driver sees them. This cloud has no room for user data. */
-    Nodes nodes() {
-        return new CloudNodes(Provider.OPENSTACK, service, (options, userData) -> {});
+    NodeService nodes() {
+        return new ComputeServiceNodes(JcloudsProvider.OPENSTACK, service, (options, userData) -> {});
     }
 
     List<NodeMetadata> running() {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /**
  * Reads values from a gob stream. Structs and maps are entries, without the fields that hold their type's zero; bytes are text, as plugins
- * send nothing else in them; what Go keeps in an interface is {@link Named}. For one thread.
+ * send nothing else in them; what Go keeps in an interface is {@link GobInterfaceValue}. For one thread.
  */
 public final class GobReader {
 
@@ -138,7 +138,7 @@ public final class GobReader {
         }
         int type = type();
         unsigned(); // its length, for those who would skip it
-        return new Named(name, whole(type)).toEntries();
+        return new GobInterfaceValue(name, whole(type)).toEntries();
     }
 
     private String text() {

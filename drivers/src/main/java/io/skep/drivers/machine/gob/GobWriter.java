@@ -27,7 +27,7 @@ public final class GobWriter {
     public static final int BYTES = GobTypes.BYTES;
     public static final int TEXT = GobTypes.TEXT;
 
-    /** Any type; the value is {@link Named}. */
+    /** Any type; the value is {@link GobInterfaceValue}. */
     public static final int ANYTHING = GobTypes.ANYTHING;
 
     private static final int FIRST = 65;
@@ -57,7 +57,7 @@ public final class GobWriter {
         return define(GobTypes.map(name, next, element));
     }
 
-    /** The name by which {@link Named} values are of a type. */
+    /** The name by which {@link GobInterfaceValue} values are of a type. */
     public void name(String name, int type) {
         named.put(name, type);
     }
@@ -102,7 +102,7 @@ public final class GobWriter {
                     case SIGNED -> to.signed(whole(value));
                     case UNSIGNED -> to.unsigned(whole(value));
                     case BYTES, TEXT -> to.text(((Value.Text) value).text());
-                    case ANYTHING -> named(to, Named.of(value));
+                    case ANYTHING -> named(to, GobInterfaceValue.of(value));
                 }
             }
             case Struct(List<Field> fields) -> struct(to, fields, (Entries) value);
@@ -145,7 +145,7 @@ public final class GobWriter {
                 || (value instanceof Items(List<Value> items) && items.isEmpty());
     }
 
-    private void named(Bytes to, Named value) throws IOException {
+    private void named(Bytes to, GobInterfaceValue value) throws IOException {
         Integer type = named.get(value.type());
         if (type == null) {
             throw new IOException("no type has the name " + value.type());

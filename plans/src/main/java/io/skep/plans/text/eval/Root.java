@@ -1,6 +1,6 @@
 package io.skep.plans.text.eval;
 
-import io.skep.plans.text.syntax.Expression;
+import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.Optional;
@@ -13,7 +13,7 @@ public sealed interface Root {
 
     /**
      * A family of named members, each computed when it is first asked for: {@code var}, {@code local}, {@code host}.
-     * Its methods fail with {@link EvaluationFailure} where a member exists but has no value.
+     * Its methods fail with {@link io.skep.plans.hcl.eval.EvaluationFailure} where a member exists but has no value.
      */
     non-sealed interface Group extends Root {
 

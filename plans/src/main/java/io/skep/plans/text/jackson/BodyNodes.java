@@ -1,16 +1,16 @@
 package io.skep.plans.text.jackson;
 
-import io.skep.plans.text.Position;
-import io.skep.plans.text.Range;
-import io.skep.plans.text.jackson.Node.Entries;
-import io.skep.plans.text.jackson.Node.Entry;
-import io.skep.plans.text.jackson.Node.Items;
-import io.skep.plans.text.jackson.Node.Kind;
-import io.skep.plans.text.syntax.Attribute;
-import io.skep.plans.text.syntax.Block;
-import io.skep.plans.text.syntax.Body;
-import io.skep.plans.text.syntax.Expression;
-import io.skep.plans.text.syntax.Label;
+import io.skep.plans.hcl.syntax.AttributeSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.Label;
+import io.skep.plans.text.SourcePosition;
+import io.skep.plans.text.SourceRange;
+import io.skep.plans.text.jackson.HclNode.Entries;
+import io.skep.plans.text.jackson.HclNode.Entry;
+import io.skep.plans.text.jackson.HclNode.Items;
+import io.skep.plans.text.jackson.HclNode.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,9 +19,9 @@ import java.util.function.Function;
 
 /** Makes objects of bodies; the rule is told in the package's description. */
 final class BodyNodes {
-    private final Function<Expression, Node> values;
+    private final Function<Expression, HclNode> values;
 
-    BodyNodes(Function<Expression, Node> values) {
+    BodyNodes(Function<Expression, HclNode> values) {
         this.values = values;
     }
 
@@ -29,9 +29,9 @@ final class BodyNodes {
         return of(body, body.range(), List.of());
     }
 
-    private Entries of(Body body, Range range, List<Node.Label> labels) {
+    private Entries of(Body body, SourceRange range, List<HclNode.Label> labels) {
         List<Entry> entries = new ArrayList<>();
-        for (Attribute attribute : body.attributes()) {
+        for (AttributeSyntax attribute : body.attributes()) {
             entries.add(new Entry(attribute.name(), attribute.nameRange(), values.apply(attribute.expression())));
         }
         Map<String, List<Block>> types = new LinkedHashMap<>();
@@ -39,29 +39,29 @@ final class BodyNodes {
                 .forEach(block -> types.computeIfAbsent(block.type(), _ -> new ArrayList<>())
                         .add(block));
         types.forEach((type, blocks) -> {
-            Range place = blocks.getFirst().typeRange();
+            SourceRange place = blocks.getFirst().typeRange();
             if (body.attribute(type).isPresent()) {
-                throw new Unreadable("\"" + type + "\" is an attribute and a block of the same body.", place);
+                throw new HclReadException("\"" + type + "\" is an attribute and a block of the same body.", place);
             }
             entries.add(new Entry(type, place, together(blocks)));
         });
         return new Entries(entries, Kind.BODY, labels, range);
     }
 
-    private Node together(List<Block> blocks) {
+    private HclNode together(List<Block> blocks) {
         boolean alike =
                 blocks.stream().map(block -> block.labels().size()).distinct().count() == 1;
         if (alike) {
             return nested(blocks, 0);
         }
-        List<Node> each =
+        List<HclNode> each =
                 blocks.stream().map(block -> nested(List.of(block), 0)).toList();
         return new Items(each, true, around(blocks));
     }
 
-    private Node nested(List<Block> blocks, int depth) {
+    private HclNode nested(List<Block> blocks, int depth) {
         if (depth == blocks.getFirst().labels().size()) {
-            List<Node> bodies = blocks.stream().<Node>map(this::body).toList();
+            List<HclNode> bodies = blocks.stream().<HclNode>map(this::body).toList();
             return bodies.size() == 1 ? bodies.getFirst() : new Items(bodies, true, around(blocks));
         }
         Map<String, List<Block>> byLabel = new LinkedHashMap<>();
@@ -75,25 +75,25 @@ final class BodyNodes {
     }
 
     private Entries body(Block block) {
-        List<Node.Label> labels = block.labels().stream().map(BodyNodes::label).toList();
-        Range inside = block.body().range();
+        List<HclNode.Label> labels = block.labels().stream().map(BodyNodes::label).toList();
+        SourceRange inside = block.body().range();
         return of(
                 block.body(),
-                new Range(inside.file(), before(inside), block.range().end()),
+                new SourceRange(inside.file(), before(inside), block.range().end()),
                 labels);
     }
 
     /** The opening brace, one char before what lies between the braces. */
-    private static Position before(Range inside) {
-        Position start = inside.start();
-        return new Position(start.line(), start.column() - 1, start.offset() - 1);
+    private static SourcePosition before(SourceRange inside) {
+        SourcePosition start = inside.start();
+        return new SourcePosition(start.line(), start.column() - 1, start.offset() - 1);
     }
 
-    private static Node.Label label(Label label) {
-        return new Node.Label(label.text(), label.range());
+    private static HclNode.Label label(Label label) {
+        return new HclNode.Label(label.text(), label.range());
     }
 
-    private static Range around(List<Block> blocks) {
+    private static SourceRange around(List<Block> blocks) {
         return blocks.getFirst().range().to(blocks.getLast().range());
     }
 }

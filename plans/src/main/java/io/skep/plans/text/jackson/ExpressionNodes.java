@@ -1,26 +1,26 @@
 package io.skep.plans.text.jackson;
 
-import io.skep.plans.text.Range;
+import io.skep.plans.hcl.eval.EvaluationFailure;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.FunctionCall;
+import io.skep.plans.hcl.syntax.Literal;
+import io.skep.plans.hcl.syntax.ObjectConstructor;
+import io.skep.plans.hcl.syntax.ObjectEntry;
+import io.skep.plans.hcl.syntax.Template;
+import io.skep.plans.hcl.syntax.TemplatePart;
+import io.skep.plans.hcl.syntax.TemplateWrap;
+import io.skep.plans.hcl.syntax.TupleConstructor;
+import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.eval.EvaluationFailure;
-import io.skep.plans.text.eval.Evaluator;
+import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.jackson.Node.Entries;
-import io.skep.plans.text.jackson.Node.Entry;
-import io.skep.plans.text.jackson.Node.Items;
-import io.skep.plans.text.jackson.Node.Kind;
-import io.skep.plans.text.jackson.Node.Scalar;
-import io.skep.plans.text.syntax.Expression;
-import io.skep.plans.text.syntax.FunctionCall;
-import io.skep.plans.text.syntax.Literal;
-import io.skep.plans.text.syntax.ObjectConstructor;
-import io.skep.plans.text.syntax.ObjectEntry;
-import io.skep.plans.text.syntax.Template;
-import io.skep.plans.text.syntax.TemplatePart;
-import io.skep.plans.text.syntax.TemplateWrap;
-import io.skep.plans.text.syntax.TupleConstructor;
-import io.skep.plans.text.syntax.Variable;
+import io.skep.plans.text.jackson.HclNode.Entries;
+import io.skep.plans.text.jackson.HclNode.Entry;
+import io.skep.plans.text.jackson.HclNode.Items;
+import io.skep.plans.text.jackson.HclNode.Kind;
+import io.skep.plans.text.jackson.HclNode.Scalar;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +44,7 @@ final class ExpressionNodes {
         this.evaluator = new Evaluator((evaluation == null ? CONSTANTS : evaluation).functions());
     }
 
-    Node of(Expression expression) {
+    HclNode of(Expression expression) {
         return switch (expression) {
             case TupleConstructor tuple ->
                 new Items(tuple.items().stream().map(this::of).toList(), false, tuple.range());
@@ -94,7 +94,7 @@ final class ExpressionNodes {
         };
     }
 
-    private String written(Range range) {
+    private String written(SourceRange range) {
         return source.text().substring(range.start().offset(), range.end().offset());
     }
 
@@ -104,14 +104,14 @@ final class ExpressionNodes {
         } catch (EvaluationFailure failure) {
             throw failure.diagnostics().stream()
                     .findFirst()
-                    .map(first -> new Unreadable(
+                    .map(first -> new HclReadException(
                             first.summary() + ": " + first.detail(),
                             first.subject().orElse(expression.range())))
-                    .orElseGet(() -> new Unreadable("The expression has no value.", expression.range()));
+                    .orElseGet(() -> new HclReadException("The expression has no value.", expression.range()));
         }
     }
 
-    private Node node(Value value, Range range) {
+    private HclNode node(Value value, SourceRange range) {
         return switch (value) {
             case Value.Text(String text) -> new Scalar(text, range);
             case Value.Numeric number -> new Scalar(number.number(), range);
@@ -122,7 +122,7 @@ final class ExpressionNodes {
             case Value.Unique(var members) ->
                 new Items(
                         members.stream()
-                                .<Node>map(each -> new Scalar(each, range))
+                                .<HclNode>map(each -> new Scalar(each, range))
                                 .toList(),
                         false,
                         range);
@@ -137,10 +137,10 @@ final class ExpressionNodes {
             case Value.Secret secret
             when evaluation != null && evaluation.revealsSecrets() -> node(secret.inner(), range);
             case Value.Secret _ ->
-                throw new Unreadable(
+                throw new HclReadException(
                         "The value is a secret, which is given only to who asks for it (Evaluation.revealingSecrets()).",
                         range);
-            case Value.Later _, Value.Masked _ -> throw new Unreadable("The value is not known here.", range);
+            case Value.Later _, Value.Masked _ -> throw new HclReadException("The value is not known here.", range);
         };
     }
 }

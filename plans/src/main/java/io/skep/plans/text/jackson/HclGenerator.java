@@ -1,12 +1,12 @@
 package io.skep.plans.text.jackson;
 
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.format.HclFormatter;
+import io.skep.plans.hcl.lexer.HclQuoting;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.format.Formatter;
-import io.skep.plans.text.hcl.Spelled;
-import io.skep.plans.text.jackson.Draft.Entries;
-import io.skep.plans.text.jackson.Draft.Items;
-import io.skep.plans.text.jackson.Draft.Written;
+import io.skep.plans.text.jackson.PendingNode.Entries;
+import io.skep.plans.text.jackson.PendingNode.Items;
+import io.skep.plans.text.jackson.PendingNode.Written;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -37,7 +37,7 @@ public final class HclGenerator extends GeneratorBase {
     private static final int NO_LABEL = -1;
 
     private final Writer output;
-    private final Deque<Draft> open = new ArrayDeque<>();
+    private final Deque<PendingNode> open = new ArrayDeque<>();
     private SimpleStreamWriteContext context = SimpleStreamWriteContext.createRootContext(null);
     private int label = NO_LABEL;
     private boolean block;
@@ -87,7 +87,7 @@ public final class HclGenerator extends GeneratorBase {
         return start(new Entries(), value);
     }
 
-    private JsonGenerator start(Draft draft, @Nullable Object value) {
+    private JsonGenerator start(PendingNode draft, @Nullable Object value) {
         if (open.isEmpty() && draft instanceof Items) {
             throw new StreamWriteException(this, "An HCL file is an object, not a list.");
         }
@@ -118,7 +118,7 @@ public final class HclGenerator extends GeneratorBase {
         if (!fits) {
             throw new StreamWriteException(this, "No " + what + " is open here, but " + context.typeDesc() + ".");
         }
-        Draft ended = open.pop();
+        PendingNode ended = open.pop();
         context = context.clearAndGetParent();
         if (open.isEmpty() && ended instanceof Entries file) {
             print(file);
@@ -128,12 +128,12 @@ public final class HclGenerator extends GeneratorBase {
     private void print(Entries file) {
         try {
             Diagnostics problems = new Diagnostics();
-            String text = Formatter.format(new SourceFile("hcl", HclText.of(file)), problems)
+            String text = HclFormatter.format(new SourceFile("hcl", HclPrinter.of(file)), problems)
                     .orElseThrow(() -> new StreamWriteException(
                             this,
                             "A raw value is no expression: " + problems.list().getFirst()));
             output.write(text);
-        } catch (HclText.Unwritable unwritable) {
+        } catch (HclPrinter.Unwritable unwritable) {
             throw new StreamWriteException(this, Objects.requireNonNull(unwritable.getMessage()));
         } catch (IOException failed) {
             throw _wrapIOFailure(failed);
@@ -153,7 +153,7 @@ public final class HclGenerator extends GeneratorBase {
         return writeName(Long.toString(id));
     }
 
-    private void add(Draft draft) {
+    private void add(PendingNode draft) {
         _verifyValueWrite("write a value");
         switch (open.getFirst()) {
             case Items list -> list.items().add(draft);
@@ -192,7 +192,7 @@ public final class HclGenerator extends GeneratorBase {
 
     @Override
     public JsonGenerator writeString(@Nullable String text) {
-        return text == null ? writeNull() : write(Spelled.quoted(text));
+        return text == null ? writeNull() : write(HclQuoting.quoted(text));
     }
 
     @Override

@@ -58,8 +58,8 @@ public final class HclMapper extends ObjectMapper {
         private Builder(HclFactory factory) {
             super(factory);
             addModule(new SimpleModule("hcl", HclFactory.VERSION)
-                    .setDeserializerModifier(new BlockReading())
-                    .setSerializerModifier(new BlockWriting()));
+                    .setDeserializerModifier(new BlockDeserializerModifier())
+                    .setSerializerModifier(new BlockSerializerModifier()));
         }
 
         private Builder(State state) {

@@ -1,12 +1,12 @@
 package io.skep.plans.text.jackson;
 
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.Position;
-import io.skep.plans.text.Range;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.hcl.Parsing;
-import io.skep.plans.text.syntax.Body;
+import io.skep.plans.text.SourcePosition;
+import io.skep.plans.text.SourceRange;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ public final class HclParser extends ParserMinimalBase {
     private final SourceFile source;
     private final @Nullable Evaluation evaluation;
     private SimpleStreamReadContext context = SimpleStreamReadContext.createRootContext(null);
-    private @Nullable Walk walk;
+    private @Nullable NodeCursor walk;
     private int charsCounted;
     private long bytesCounted;
 
@@ -50,7 +50,7 @@ public final class HclParser extends ParserMinimalBase {
         if (isClosed()) {
             return null;
         }
-        Walk through = walk();
+        NodeCursor through = walk();
         JsonToken token = through.advance();
         if (token == null) {
             _updateTokenToNull();
@@ -67,10 +67,10 @@ public final class HclParser extends ParserMinimalBase {
         return _updateToken(token);
     }
 
-    private Walk walk() {
+    private NodeCursor walk() {
         if (walk == null) {
             Diagnostics problems = new Diagnostics();
-            Body body = Parsing.parseHcl(source, problems).body();
+            Body body = HclSyntax.parseHcl(source, problems).body();
             List<Diagnostic> found = problems.list();
             if (problems.hasErrors()) {
                 Diagnostic first = found.getFirst();
@@ -80,21 +80,21 @@ public final class HclParser extends ParserMinimalBase {
                         first.subject().orElse(body.range()));
             }
             try {
-                walk = new Walk(new BodyNodes(new ExpressionNodes(source, evaluation)::of).of(body));
-            } catch (Unreadable unreadable) {
+                walk = new NodeCursor(new BodyNodes(new ExpressionNodes(source, evaluation)::of).of(body));
+            } catch (HclReadException unreadable) {
                 throw failure(Objects.requireNonNull(unreadable.getMessage()), unreadable.place());
             }
         }
         return walk;
     }
 
-    private StreamReadException failure(String message, Range place) {
+    private StreamReadException failure(String message, SourceRange place) {
         return new StreamReadException(this, message, location(place.start()));
     }
 
     // What databind asks for blocks
 
-    /** Shows the blocks just entered as a list of blocks; see {@link Walk#asList}. */
+    /** Shows the blocks just entered as a list of blocks; see {@link NodeCursor#asList}. */
     void showBlocksAsList(int labels) {
         if (_currToken == JsonToken.START_OBJECT && walk().asList(labels)) {
             context = context.getParent().createChildArrayContext(line(), column());
@@ -107,7 +107,7 @@ public final class HclParser extends ParserMinimalBase {
         if (_currToken == JsonToken.START_OBJECT) {
             try {
                 walk().asBlock(labels);
-            } catch (Unreadable unreadable) {
+            } catch (HclReadException unreadable) {
                 throw failure(Objects.requireNonNull(unreadable.getMessage()), unreadable.place());
             }
         }
@@ -120,17 +120,17 @@ public final class HclParser extends ParserMinimalBase {
 
     /** Gives the block whose body is open properties that hold its labels, of several the last ones; false where it has not so many. */
     boolean showLabelsAs(List<String> properties) {
-        Walk through = walk();
-        List<Node.Label> labels = through.labels();
+        NodeCursor through = walk();
+        List<HclNode.Label> labels = through.labels();
         int first = labels.size() - properties.size();
         if (first < 0) {
             return false;
         }
         through.insert(IntStream.range(0, properties.size())
                 .mapToObj(index -> {
-                    Node.Label label = labels.get(first + index);
-                    return new Node.Entry(
-                            properties.get(index), label.range(), new Node.Scalar(label.text(), label.range()));
+                    HclNode.Label label = labels.get(first + index);
+                    return new HclNode.Entry(
+                            properties.get(index), label.range(), new HclNode.Scalar(label.text(), label.range()));
                 })
                 .toList());
         if (_currToken == JsonToken.END_OBJECT) {
@@ -144,12 +144,12 @@ public final class HclParser extends ParserMinimalBase {
 
     @Override
     public TokenStreamLocation currentTokenLocation() {
-        return location(walk == null ? Position.START : walk.place().start());
+        return location(walk == null ? SourcePosition.START : walk.place().start());
     }
 
     @Override
     public TokenStreamLocation currentLocation() {
-        return location(walk == null ? Position.START : walk.place().end());
+        return location(walk == null ? SourcePosition.START : walk.place().end());
     }
 
     private int line() {
@@ -160,7 +160,7 @@ public final class HclParser extends ParserMinimalBase {
         return walk().place().start().column();
     }
 
-    private TokenStreamLocation location(Position position) {
+    private TokenStreamLocation location(SourcePosition position) {
         return new TokenStreamLocation(
                 _ioContext.contentReference(),
                 bytesBefore(position.offset()),

@@ -150,7 +150,7 @@ public final class Unification {
     }
 
     private static Value asText(Value value) {
-        return Convert.toText(value).<Value>map(text -> text).orElse(value);
+        return Conversions.toText(value).<Value>map(text -> text).orElse(value);
     }
 
     private static boolean primitive(Value value) {

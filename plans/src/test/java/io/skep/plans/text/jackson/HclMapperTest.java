@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.format.HclFormatter;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.format.Formatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -247,7 +247,7 @@ class HclMapperTest {
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build();
         assertThat(exact.readTree(hcl)).as(hcl).isEqualTo(tree);
-        assertThat(Formatter.format(new SourceFile("x", hcl), new Diagnostics()))
+        assertThat(HclFormatter.format(new SourceFile("x", hcl), new Diagnostics()))
                 .contains(hcl);
     }
 

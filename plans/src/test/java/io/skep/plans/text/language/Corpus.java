@@ -1,12 +1,12 @@
 package io.skep.plans.text.language;
 
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.eval.Evaluator;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.hcl.Parsing;
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,16 +66,16 @@ final class Corpus {
     /** The JSON of an expression's value, or {@link #ERROR}. */
     static String evaluated(String expression) {
         Diagnostics problems = new Diagnostics();
-        return Parsing.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), problems)
+        return HclSyntax.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), problems)
                 .flatMap(parsed -> new Evaluator(Functions.in(files())).evaluate(parsed, Scope.EMPTY, problems))
-                .map(value -> Opaque.revealed(value) instanceof Value.Text(String json) ? json : ERROR)
+                .map(value -> OpaqueValues.revealed(value) instanceof Value.Text(String json) ? json : ERROR)
                 .orElse(ERROR);
     }
 
     /** The line of the first error in a file that is written with ¶ for a line break, or {@code ok}. */
     static String firstErrorLine(String file) {
         Diagnostics problems = new Diagnostics();
-        Parsing.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
+        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
         return problems.list().stream()
                 .map(problem -> problem.subject().orElseThrow().start().line())
                 .min(Integer::compare)

@@ -2,16 +2,16 @@ package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.ExpressionPrinter;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Expression;
+import io.skep.plans.hcl.syntax.FunctionCall;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.eval.Evaluator;
-import io.skep.plans.text.eval.ExpressionText;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
-import io.skep.plans.text.hcl.Parsing;
-import io.skep.plans.text.syntax.Expression;
-import io.skep.plans.text.syntax.FunctionCall;
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Later;
@@ -83,7 +83,7 @@ class EveryFunctionTest {
             List<Hiding> hidings = new ArrayList<>();
             for (int index = 0; index < call.arguments().size(); index++) {
                 List<String> arguments = new ArrayList<>(
-                        call.arguments().stream().map(ExpressionText::of).toList());
+                        call.arguments().stream().map(ExpressionPrinter::of).toList());
                 arguments.set(index, "hidden");
                 String text = call.name() + "(" + String.join(", ", arguments) + ")";
                 hidings.add(new Hiding(call.name(), text, call.arguments().get(index)));
@@ -107,13 +107,13 @@ class EveryFunctionTest {
 
         Value result = value(parsed(hiding.text), Map.of("hidden", secret));
 
-        assertThat(Opaque.hasSecret(result)).isEqualTo(!OPEN.contains(hiding.function));
-        assertThat(Opaque.revealed(result).equals(Opaque.revealed(value(parsed(hiding.text), Map.of("hidden", clear)))))
+        assertThat(OpaqueValues.hasSecret(result)).isEqualTo(!OPEN.contains(hiding.function));
+        assertThat(OpaqueValues.revealed(result).equals(OpaqueValues.revealed(value(parsed(hiding.text), Map.of("hidden", clear)))))
                 .isEqualTo(!hiding.function.equals("issensitive"));
         if (result instanceof Secret(Value inner, Source source)
                 && !source.expression().equals("var.hidden")) {
             assertThat(source.captured().entries()).containsEntry("hidden", secret);
-            assertThat(Opaque.revealed(again(source))).isEqualTo(inner);
+            assertThat(OpaqueValues.revealed(again(source))).isEqualTo(inner);
         }
     }
 
@@ -126,15 +126,15 @@ class EveryFunctionTest {
 
         Value result = value(parsed(hiding.text), Map.of("hidden", later));
 
-        assertThat(Opaque.hasLater(result)).isTrue();
-        assertThat(Opaque.origins(List.of(result))).containsExactlyElementsOf(later.origins());
+        assertThat(OpaqueValues.hasLater(result)).isTrue();
+        assertThat(OpaqueValues.origins(List.of(result))).containsExactlyElementsOf(later.origins());
         if (result instanceof Later(Source source, var _)
                 && !source.expression().equals("host.a.address")) {
             TreeMap<String, Value> known = new TreeMap<>(source.captured().entries());
             known.replaceAll((_, value) -> value.equals(later) ? clear : value);
             Value computed = again(new Source(source.expression(), new Entries(known)));
-            assertThat(Opaque.revealed(computed))
-                    .isEqualTo(Opaque.revealed(value(parsed(hiding.text), Map.of("hidden", clear))));
+            assertThat(OpaqueValues.revealed(computed))
+                    .isEqualTo(OpaqueValues.revealed(value(parsed(hiding.text), Map.of("hidden", clear))));
         }
     }
 
@@ -152,12 +152,12 @@ class EveryFunctionTest {
         Diagnostics problems = new Diagnostics();
         return Evaluator.again(FUNCTIONS)
                 .evaluate(expression, Scope.ofValues(NAMES).withValues(more), problems)
-                .orElseThrow(() -> new AssertionError(ExpressionText.of(expression) + problems.list()));
+                .orElseThrow(() -> new AssertionError(ExpressionPrinter.of(expression) + problems.list()));
     }
 
     private static Expression parsed(String text) {
         Diagnostics problems = new Diagnostics();
-        return Parsing.parseExpression(new SourceFile("sample", text), problems)
+        return HclSyntax.parseExpression(new SourceFile("sample", text), problems)
                 .orElseThrow(() -> new AssertionError(text + problems.list()));
     }
 }

@@ -2,23 +2,23 @@ package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.hcl.data.BlockShape;
+import io.skep.plans.hcl.data.BlockShapes;
+import io.skep.plans.hcl.data.DocumentReader;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.eval.Evaluator;
+import io.skep.plans.hcl.eval.ExpressionPrinter;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.soak.Soak;
-import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.data.BlockShape;
-import io.skep.plans.text.data.BlockShapes;
-import io.skep.plans.text.data.DocumentReader;
-import io.skep.plans.text.eval.Evaluator;
-import io.skep.plans.text.eval.ExpressionText;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.jackson.HclMapper;
-import io.skep.plans.text.syntax.Block;
-import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -194,10 +194,10 @@ class HostileInputTest {
 
     private static void evaluated(Body body, Diagnostics problems) {
         body.attributes().forEach(attribute -> {
-            assertThat(ExpressionText.of(attribute.expression())).isNotNull();
+            assertThat(ExpressionPrinter.of(attribute.expression())).isNotNull();
             new Evaluator(FUNCTIONS)
                     .evaluate(attribute.expression(), SCOPE, problems)
-                    .ifPresent(value -> assertThat(ValueText.brief(value)).isNotNull());
+                    .ifPresent(value -> assertThat(ValuePrinter.brief(value)).isNotNull());
         });
         for (Block block : body.blocks()) {
             evaluated(block.body(), problems);

@@ -2,7 +2,7 @@ package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.text.eval.Evaluator;
+import io.skep.plans.hcl.eval.Evaluator;
 import io.skep.plans.text.eval.function.Functions;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.skep.plans.text.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.text.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.hcl.Parsing;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class RejectionsTest {
     @MethodSource("rejected")
     void a_file_is_refused_at_the_place_of_the_mistake(String file, String places) {
         Diagnostics problems = new Diagnostics();
-        Parsing.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
+        HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
 
         assertThat(problems.list().stream()
                         .map(problem -> problem.subject().orElseThrow().start().line() + ":"

@@ -1,10 +1,10 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.LIST;
-import static io.skep.plans.text.eval.function.Kind.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.LIST;
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
-import io.skep.plans.text.value.Convert;
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -22,7 +22,7 @@ final class ChoiceFunctions {
 
     private ChoiceFunctions() {}
 
-    private static Value firstPresent(Arguments with) {
+    private static Value firstPresent(FunctionArguments with) {
         List<Value> unified =
                 Unification.all(with.values()).orElseThrow(() -> with.failed("the arguments must have one type."));
         return unified.stream()
@@ -31,20 +31,20 @@ final class ChoiceFunctions {
                 .orElseThrow(() -> with.failed("all arguments are null or empty."));
     }
 
-    private static Value firstFilled(Arguments with) {
+    private static Value firstFilled(FunctionArguments with) {
         return with.values().stream()
                 .filter(value ->
-                        Convert.toList(value).map(items -> !items.isEmpty()).orElse(Opaque.isLater(value)))
+                        Conversions.toList(value).map(items -> !items.isEmpty()).orElse(OpaqueValues.isLater(value)))
                 .findFirst()
                 .orElseThrow(() -> with.failed("all lists are empty."));
     }
 
-    private static Value truths(Arguments with, boolean all) {
+    private static Value truths(FunctionArguments with, boolean all) {
         boolean result = all;
         for (Value item : with.list(0)) {
             boolean truth = !(item instanceof Value.Nothing)
-                    && Convert.toBool(item)
-                            .orElseThrow(() -> Arguments.wrong(0, "The elements must be true or false."))
+                    && Conversions.toBool(item)
+                            .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be true or false."))
                             .truth();
             result = all ? (result && truth) : (result || truth);
         }

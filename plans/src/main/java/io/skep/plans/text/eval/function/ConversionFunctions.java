@@ -1,15 +1,15 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.LIST;
-import static io.skep.plans.text.eval.function.Kind.MAP;
-import static io.skep.plans.text.eval.function.Kind.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.LIST;
+import static io.skep.plans.text.eval.function.ParameterType.MAP;
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
 
-import io.skep.plans.text.value.Convert;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +21,13 @@ final class ConversionFunctions {
     static final List<Function> ALL = List.of(
             Function.named("tostring")
                     .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Convert.toText(with.any(0)), "a string")),
+                    .gives(with -> primitive(with, Conversions.toText(with.any(0)), "a string")),
             Function.named("tonumber")
                     .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Convert.toNumber(with.any(0)), "a number")),
+                    .gives(with -> primitive(with, Conversions.toNumber(with.any(0)), "a number")),
             Function.named("tobool")
                     .takes(NULLABLE, "v")
-                    .gives(with -> primitive(with, Convert.toBool(with.any(0)), "true or false")),
+                    .gives(with -> primitive(with, Conversions.toBool(with.any(0)), "true or false")),
             Function.named("tolist")
                     .takes(NULLABLE, "v")
                     .structural()
@@ -42,34 +42,34 @@ final class ConversionFunctions {
 
     private ConversionFunctions() {}
 
-    private static Value primitive(Arguments with, Optional<? extends Value> converted, String wanted) {
+    private static Value primitive(FunctionArguments with, Optional<? extends Value> converted, String wanted) {
         Value value = with.any(0);
         if (value instanceof Value.Nothing) {
             return value;
         }
         if (converted.isEmpty()) {
-            throw Arguments.wrong(
+            throw FunctionArguments.wrong(
                     0,
-                    "This cannot be made " + wanted + ": it is " + ValueText.kind(value)
-                            + (value instanceof Value.Text ? ", " + ValueText.brief(value) : "") + ".");
+                    "This cannot be made " + wanted + ": it is " + ValuePrinter.kind(value)
+                            + (value instanceof Value.Text ? ", " + ValuePrinter.brief(value) : "") + ".");
         }
         return converted.get();
     }
 
     /** Null of any type stays null. */
-    private static Value collection(Arguments with, Kind kind, Function.Body body) {
+    private static Value collection(FunctionArguments with, ParameterType kind, Function.Body body) {
         if (with.any(0) instanceof Value.Nothing) {
             return with.any(0);
         }
-        Value converted = Arguments.converted(new Parameter("v", kind), with.any(0), 0);
-        return body.result(new Arguments(with.function(), List.of(converted)));
+        Value converted = FunctionArguments.converted(new FunctionParameter("v", kind), with.any(0), 0);
+        return body.result(new FunctionArguments(with.function(), List.of(converted)));
     }
 
     private static List<Value> unified(List<Value> values) {
-        return Unification.all(values).orElseThrow(() -> Arguments.wrong(0, "All elements must have one type."));
+        return Unification.all(values).orElseThrow(() -> FunctionArguments.wrong(0, "All elements must have one type."));
     }
 
-    private static Value map(Arguments with) {
+    private static Value map(FunctionArguments with) {
         List<String> keys = new ArrayList<>(with.map(0).keySet());
         List<Value> values = unified(List.copyOf(with.map(0).values()));
         TreeMap<String, Value> entries = new TreeMap<>();

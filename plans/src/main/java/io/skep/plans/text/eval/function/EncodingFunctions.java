@@ -1,8 +1,10 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.NULLABLE;
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
+import io.skep.plans.hcl.codec.JsonEncoder;
+import io.skep.plans.hcl.codec.YamlEncoder;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import java.io.ByteArrayOutputStream;
@@ -24,11 +26,11 @@ import java.util.zip.GZIPOutputStream;
 final class EncodingFunctions {
 
     static final List<Function> ALL = List.of(
-            Function.named("jsonencode").takes(NULLABLE, "val").gives(with -> new Text(JsonText.of(with.any(0)))),
-            Function.named("jsondecode").takes(TEXT, "str").gives(with -> JsonReading.value(with.text(0))),
-            Function.named("yamlencode").takes(NULLABLE, "value").gives(with -> new Text(YamlText.of(with.any(0)))),
-            Function.named("yamldecode").takes(TEXT, "src").gives(with -> YamlReading.value(with.text(0))),
-            Function.named("csvdecode").takes(TEXT, "str").gives(with -> CsvReading.value(with.text(0))),
+            Function.named("jsonencode").takes(NULLABLE, "val").gives(with -> new Text(JsonEncoder.of(with.any(0)))),
+            Function.named("jsondecode").takes(TEXT, "str").gives(with -> JsonDecoder.value(with.text(0))),
+            Function.named("yamlencode").takes(NULLABLE, "value").gives(with -> new Text(YamlEncoder.of(with.any(0)))),
+            Function.named("yamldecode").takes(TEXT, "src").gives(with -> YamlDecoder.value(with.text(0))),
+            Function.named("csvdecode").takes(TEXT, "str").gives(with -> CsvDecoder.value(with.text(0))),
             Function.named("base64encode")
                     .takes(TEXT, "str")
                     .gives(with -> base64(with.text(0).getBytes(StandardCharsets.UTF_8))),
@@ -68,7 +70,7 @@ final class EncodingFunctions {
         return zipped.toByteArray();
     }
 
-    private static Value encoded(Arguments with) {
+    private static Value encoded(FunctionArguments with) {
         Charset charset = charset(with);
         try {
             ByteBuffer bytes = charset.newEncoder().encode(CharBuffer.wrap(with.text(0)));
@@ -76,35 +78,35 @@ final class EncodingFunctions {
             bytes.get(copy);
             return base64(copy);
         } catch (CharacterCodingException unmappable) {
-            throw Arguments.wrong(0, "This text has characters that " + charset.name() + " cannot express.");
+            throw FunctionArguments.wrong(0, "This text has characters that " + charset.name() + " cannot express.");
         } catch (UnsupportedOperationException readOnly) {
-            throw Arguments.wrong(1, charset.name() + " can be read only.");
+            throw FunctionArguments.wrong(1, charset.name() + " can be read only.");
         }
     }
 
-    private static Charset charset(Arguments with) {
+    private static Charset charset(FunctionArguments with) {
         try {
             return Charset.forName(with.text(1));
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            throw Arguments.wrong(1, "There is no encoding of that name. Use one of IANA's, such as UTF-16LE.");
+            throw FunctionArguments.wrong(1, "There is no encoding of that name. Use one of IANA's, such as UTF-16LE.");
         } catch (IllegalArgumentException empty) {
-            throw Arguments.wrong(1, "The name of an encoding is needed, such as UTF-16LE.");
+            throw FunctionArguments.wrong(1, "The name of an encoding is needed, such as UTF-16LE.");
         }
     }
 
-    private static String decoded(Arguments with, Charset charset) {
+    private static String decoded(FunctionArguments with, Charset charset) {
         String written = with.text(0).replace("\n", "").replace("\r", "");
         try {
             if (written.length() % 4 != 0) {
-                throw Arguments.wrong(
+                throw FunctionArguments.wrong(
                         0, "This is not Base64: its length must be a multiple of 4, filled up with \"=\".");
             }
             byte[] bytes = Base64.getDecoder().decode(written);
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (IllegalArgumentException notBase64) {
-            throw Arguments.wrong(0, "This is not Base64.");
+            throw FunctionArguments.wrong(0, "This is not Base64.");
         } catch (CharacterCodingException notText) {
-            throw Arguments.wrong(0, "What is encoded here is not " + charset.name() + " text.");
+            throw FunctionArguments.wrong(0, "What is encoded here is not " + charset.name() + " text.");
         }
     }
 }

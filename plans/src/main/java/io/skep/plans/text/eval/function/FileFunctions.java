@@ -1,18 +1,18 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What is in files, see {@link Folder} for where they are. */
+/** What is in files, see {@link BaseDirectory} for where they are. */
 final class FileFunctions {
 
-    private final Folder folder;
+    private final BaseDirectory folder;
 
-    FileFunctions(Folder folder) {
+    FileFunctions(BaseDirectory folder) {
         this.folder = folder;
     }
 
@@ -41,7 +41,7 @@ final class FileFunctions {
         return Function.named(name).takes(TEXT, "path").gives(with -> HashFunctions.base64(algorithm, bytes(with)));
     }
 
-    private byte[] bytes(Arguments with) {
+    private byte[] bytes(FunctionArguments with) {
         return folder.read(with.text(0));
     }
 

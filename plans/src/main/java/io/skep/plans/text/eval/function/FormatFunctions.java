@@ -1,9 +1,10 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.NULLABLE;
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
-import io.skep.plans.text.value.Convert;
+import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Items;
 import io.skep.plans.text.value.Value.Text;
@@ -19,7 +20,7 @@ final class FormatFunctions {
                     .takes(TEXT, "format")
                     .rest(NULLABLE, "args")
                     .gives(with ->
-                            new Text(Format.text(with.text(0), with.values().subList(1, with.count())))),
+                            new Text(FormatString.text(with.text(0), with.values().subList(1, with.count())))),
             Function.named("formatlist")
                     .takes(TEXT, "format")
                     .rest(NULLABLE, "args")
@@ -28,9 +29,9 @@ final class FormatFunctions {
     private FormatFunctions() {}
 
     /** Formats once for each element of the lists, which must be equally long; other arguments stay the same. */
-    private static Value each(Arguments with) {
+    private static Value each(FunctionArguments with) {
         List<Value> given = with.values().subList(1, with.count());
-        List<Optional<List<Value>>> lists = given.stream().map(Convert::toList).toList();
+        List<Optional<List<Value>>> lists = given.stream().map(Conversions::toList).toList();
         List<Integer> sizes = lists.stream()
                 .flatMap(Optional::stream)
                 .map(List::size)
@@ -47,9 +48,9 @@ final class FormatFunctions {
             for (int index = 0; index < given.size(); index++) {
                 row.add(lists.get(index).isPresent() ? lists.get(index).get().get(turn) : given.get(index));
             }
-            String text = Format.text(with.text(0), row);
+            String text = FormatString.text(with.text(0), row);
             length += text.length();
-            Limits.text(length);
+            ValueLimits.text(length);
             texts.add(new Text(text));
         }
         return new Items(texts);

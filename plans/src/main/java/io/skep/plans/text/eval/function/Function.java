@@ -1,6 +1,7 @@
 package io.skep.plans.text.eval.function;
 
-import io.skep.plans.text.value.Opaque;
+import io.skep.plans.hcl.codec.OperandException;
+import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Function {
 
-    /** What a function does with its converted arguments; fails with {@link Problem}. */
+    /** What a function does with its converted arguments; fails with {@link OperandException}. */
     @FunctionalInterface
     interface Body {
-        Value result(Arguments arguments);
+        Value result(FunctionArguments arguments);
     }
 
     private final String name;
-    private final List<Parameter> parameters = new ArrayList<>();
+    private final List<FunctionParameter> parameters = new ArrayList<>();
     private int required;
-    private @Nullable Parameter rest;
+    private @Nullable FunctionParameter rest;
     private Predicate<List<Value>> deep = _ -> true;
     private Body body = _ -> Value.NOTHING;
 
@@ -35,19 +36,19 @@ public final class Function {
         return new Function(name);
     }
 
-    Function takes(Kind kind, String parameter) {
-        parameters.add(new Parameter(parameter, kind));
+    Function takes(ParameterType kind, String parameter) {
+        parameters.add(new FunctionParameter(parameter, kind));
         required = parameters.size();
         return this;
     }
 
-    Function mayTake(Kind kind, String parameter) {
-        parameters.add(new Parameter(parameter, kind));
+    Function mayTake(ParameterType kind, String parameter) {
+        parameters.add(new FunctionParameter(parameter, kind));
         return this;
     }
 
-    Function rest(Kind kind, String parameter) {
-        rest = new Parameter(parameter, kind);
+    Function rest(ParameterType kind, String parameter) {
+        rest = new FunctionParameter(parameter, kind);
         return this;
     }
 
@@ -79,20 +80,20 @@ public final class Function {
 
     /** Whether some element of an argument is unknown or secret. */
     static boolean opaqueInside(Value argument) {
-        return Opaque.hasLater(argument) || Opaque.hasSecret(argument);
+        return OpaqueValues.hasLater(argument) || OpaqueValues.hasSecret(argument);
     }
 
-    /** The result for arguments it can look at; fails with {@link Problem} about the argument by its number. */
+    /** The result for arguments it can look at; fails with {@link OperandException} about the argument by its number. */
     public Value call(List<Value> arguments) {
         count(arguments.size());
         List<Value> converted = new ArrayList<>();
         for (int index = 0; index < arguments.size(); index++) {
-            converted.add(Arguments.converted(parameter(index), arguments.get(index), index));
+            converted.add(FunctionArguments.converted(parameter(index), arguments.get(index), index));
         }
-        return body.result(new Arguments(name, converted));
+        return body.result(new FunctionArguments(name, converted));
     }
 
-    private Parameter parameter(int index) {
+    private FunctionParameter parameter(int index) {
         if (index < parameters.size()) {
             return parameters.get(index);
         }
@@ -101,7 +102,7 @@ public final class Function {
 
     private void count(int given) {
         if (given < required) {
-            throw Problem.of(
+            throw OperandException.of(
                     "Not enough function arguments",
                     "The function \"" + name + "\" needs "
                             + (rest == null && required == parameters.size() ? "" : "at least ")
@@ -110,7 +111,7 @@ public final class Function {
                             + "\".");
         }
         if (rest == null && given > parameters.size()) {
-            throw Problem.at(
+            throw OperandException.at(
                     parameters.size(),
                     "Too many function arguments",
                     "The function \"" + name + "\" takes " + (required == parameters.size() ? "" : "up to ")

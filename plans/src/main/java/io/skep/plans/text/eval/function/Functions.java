@@ -44,12 +44,12 @@ public final class Functions {
 
     /** The same, with {@code plantimestamp} from this clock, which is asked at most once. */
     public static Functions in(Path folder, InstantSource clock) {
-        Folder files = new Folder(folder);
+        BaseDirectory files = new BaseDirectory(folder);
         return new Functions(
                 () -> List.of(
                         NumberFunctions.ALL,
-                        TextFunctions.ALL,
-                        PatternFunctions.ALL,
+                        StringFunctions.ALL,
+                        RegexFunctions.ALL,
                         FormatFunctions.ALL,
                         ListFunctions.ALL,
                         ChoiceFunctions.ALL,

@@ -1,6 +1,6 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
@@ -46,7 +46,7 @@ final class HashFunctions {
         return new Text(Base64.getEncoder().encodeToString(digest(algorithm, bytes)));
     }
 
-    private static byte[] bytes(Arguments with) {
+    private static byte[] bytes(FunctionArguments with) {
         return with.text(0).getBytes(StandardCharsets.UTF_8);
     }
 
@@ -58,7 +58,7 @@ final class HashFunctions {
         }
     }
 
-    private static Value uuid(Arguments with) {
+    private static Value uuid(FunctionArguments with) {
         UUID space = space(with.text(0));
         byte[] name = with.text(1).getBytes(StandardCharsets.UTF_8);
         ByteBuffer hashed = ByteBuffer.allocate(Long.BYTES * 2 + name.length)
@@ -78,8 +78,8 @@ final class HashFunctions {
                 return space;
             }
         } catch (IllegalArgumentException notAnId) {
-            throw Arguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
+            throw FunctionArguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
         }
-        throw Arguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
+        throw FunctionArguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
     }
 }

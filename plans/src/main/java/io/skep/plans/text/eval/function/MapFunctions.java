@@ -1,16 +1,17 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.LIST;
-import static io.skep.plans.text.eval.function.Kind.MAP;
-import static io.skep.plans.text.eval.function.Kind.NULLABLE;
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.LIST;
+import static io.skep.plans.text.eval.function.ParameterType.MAP;
+import static io.skep.plans.text.eval.function.ParameterType.NULLABLE;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
-import io.skep.plans.text.value.Convert;
-import io.skep.plans.text.value.Spelling;
+import io.skep.plans.hcl.codec.ValueLimits;
+import io.skep.plans.text.value.Conversions;
+import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
-import io.skep.plans.text.value.ValueText;
+import io.skep.plans.text.value.ValuePrinter;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class MapFunctions {
 
     private MapFunctions() {}
 
-    private static Value lookup(Arguments with) {
+    private static Value lookup(FunctionArguments with) {
         String key = with.text(1);
         Value found = with.map(0).get(key);
         if (found != null) {
@@ -53,35 +54,35 @@ final class MapFunctions {
         if (with.count() == 3) {
             return with.any(2);
         }
-        throw Arguments.wrong(1, "This object has no element " + ValueText.quoted(key) + ", and no default is given.")
-                .withHint(Spelling.hint(key, with.map(0).keySet()).orElse(null));
+        throw FunctionArguments.wrong(1, "This object has no element " + ValuePrinter.quoted(key) + ", and no default is given.")
+                .withHint(NameSuggester.hint(key, with.map(0).keySet()).orElse(null));
     }
 
-    private static Value merged(Arguments with) {
+    private static Value merged(FunctionArguments with) {
         Entries merged = Entries.NONE;
         for (int index = 0; index < with.count(); index++) {
             merged = switch (with.any(index)) {
                 case Entries entries -> merged.overlaidWith(entries);
                 case Value.Nothing _ -> merged;
                 case Value other ->
-                    throw Arguments.wrong(
+                    throw FunctionArguments.wrong(
                             index,
-                            "The argument \"maps\" must be an object, and this is " + ValueText.kind(other) + ".");
+                            "The argument \"maps\" must be an object, and this is " + ValuePrinter.kind(other) + ".");
             };
-            Limits.elements(merged.entries().size());
+            ValueLimits.elements(merged.entries().size());
         }
         return merged;
     }
 
     /** From each string in the lists to the keys it stands under. */
-    private static Value turned(Arguments with) {
+    private static Value turned(FunctionArguments with) {
         TreeMap<String, List<Value>> turned = new TreeMap<>();
         with.map(0).forEach((key, list) -> {
-            List<Value> items = Convert.toList(list)
-                    .orElseThrow(() -> Arguments.wrong(0, "The elements must be lists of strings."));
+            List<Value> items = Conversions.toList(list)
+                    .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be lists of strings."));
             for (Value item : items) {
-                String text = Convert.toText(item)
-                        .orElseThrow(() -> Arguments.wrong(0, "The elements must be lists of strings."))
+                String text = Conversions.toText(item)
+                        .orElseThrow(() -> FunctionArguments.wrong(0, "The elements must be lists of strings."))
                         .text();
                 turned.computeIfAbsent(text, _ -> new ArrayList<>()).add(new Value.Text(key));
             }
@@ -91,7 +92,7 @@ final class MapFunctions {
         return new Entries(entries);
     }
 
-    private static Value zipped(Arguments with) {
+    private static Value zipped(FunctionArguments with) {
         List<String> keys = new ArrayList<>(with.texts(0));
         List<Value> values = with.list(1);
         if (keys.size() != values.size()) {

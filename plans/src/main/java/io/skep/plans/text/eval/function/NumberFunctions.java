@@ -1,10 +1,10 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.NUMBER;
-import static io.skep.plans.text.eval.function.Kind.TEXT;
-import static io.skep.plans.text.eval.function.Kind.WHOLE;
+import static io.skep.plans.text.eval.function.ParameterType.NUMBER;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
-import io.skep.plans.text.value.Convert;
+import io.skep.plans.text.value.Conversions;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Numeric;
 import java.math.BigDecimal;
@@ -16,7 +16,7 @@ import java.util.function.BinaryOperator;
 /** Numbers. */
 final class NumberFunctions {
 
-    private static final BigDecimal LARGEST_POWER = BigDecimal.valueOf(Convert.LARGEST_NUMBER);
+    private static final BigDecimal LARGEST_POWER = BigDecimal.valueOf(Conversions.LARGEST_NUMBER);
     private static final int LARGEST_BASE = 62;
 
     static final List<Function> ALL = List.of(
@@ -39,11 +39,11 @@ final class NumberFunctions {
 
     private NumberFunctions() {}
 
-    private static Value rounded(Arguments with, RoundingMode mode) {
+    private static Value rounded(FunctionArguments with, RoundingMode mode) {
         return new Numeric(with.number(0).setScale(0, mode));
     }
 
-    private static Value best(Arguments with, BinaryOperator<BigDecimal> better) {
+    private static Value best(FunctionArguments with, BinaryOperator<BigDecimal> better) {
         if (with.count() == 0) {
             throw with.failed("at least one number is needed.");
         }
@@ -54,7 +54,7 @@ final class NumberFunctions {
         return new Numeric(best);
     }
 
-    private static Value power(Arguments with) {
+    private static Value power(FunctionArguments with) {
         BigDecimal base = with.number(0);
         BigDecimal power = with.number(1);
         boolean exact = power.scale() <= 0 && power.signum() >= 0 && power.compareTo(LARGEST_POWER) <= 0;
@@ -62,47 +62,47 @@ final class NumberFunctions {
             return floating(with, Math.pow(base.doubleValue(), power.doubleValue()));
         }
         long digits = (long) base.precision() * power.intValueExact();
-        if (digits > Convert.LARGEST_NUMBER
-                || Math.abs((long) base.scale()) * power.intValueExact() > Convert.LARGEST_NUMBER) {
-            throw with.failed("the number would have more than " + Convert.LARGEST_NUMBER + " digits.");
+        if (digits > Conversions.LARGEST_NUMBER
+                || Math.abs((long) base.scale()) * power.intValueExact() > Conversions.LARGEST_NUMBER) {
+            throw with.failed("the number would have more than " + Conversions.LARGEST_NUMBER + " digits.");
         }
         return new Numeric(base.pow(power.intValueExact()));
     }
 
-    private static Value logarithm(Arguments with) {
+    private static Value logarithm(FunctionArguments with) {
         double base = Math.log(with.number(1).doubleValue());
         return floating(with, Math.log(with.number(0).doubleValue()) / base);
     }
 
     /** Results that no decimal is exact for have the precision of a double. */
-    private static Value floating(Arguments with, double result) {
+    private static Value floating(FunctionArguments with, double result) {
         if (Double.isNaN(result) || Double.isInfinite(result)) {
             throw with.failed("there is no such number.");
         }
         return new Numeric(new BigDecimal(Double.toString(result)));
     }
 
-    private static Value parsed(Arguments with) {
+    private static Value parsed(FunctionArguments with) {
         int base = with.whole(1);
         if (base < Character.MIN_RADIX || base > LARGEST_BASE) {
-            throw Arguments.wrong(1, "The base must be from 2 to " + LARGEST_BASE + ".");
+            throw FunctionArguments.wrong(1, "The base must be from 2 to " + LARGEST_BASE + ".");
         }
         String written = with.text(0);
         String digits = written.startsWith("-") || written.startsWith("+") ? written.substring(1) : written;
-        if (digits.isEmpty() || digits.length() > Convert.LARGEST_NUMBER) {
-            throw Arguments.wrong(0, "This is not a whole number in base " + base + ".");
+        if (digits.isEmpty() || digits.length() > Conversions.LARGEST_NUMBER) {
+            throw FunctionArguments.wrong(0, "This is not a whole number in base " + base + ".");
         }
         BigInteger number = BigInteger.ZERO;
         for (int index = 0; index < digits.length(); index++) {
             int digit = digit(digits.charAt(index), base);
             if (digit < 0 || digit >= base) {
-                throw Arguments.wrong(0, "This is not a whole number in base " + base + ".");
+                throw FunctionArguments.wrong(0, "This is not a whole number in base " + base + ".");
             }
             number = number.multiply(BigInteger.valueOf(base)).add(BigInteger.valueOf(digit));
         }
         BigDecimal signed = new BigDecimal(written.startsWith("-") ? number.negate() : number);
-        if (!Convert.fits(signed)) {
-            throw Arguments.wrong(0, "This number has more than " + Convert.LARGEST_NUMBER + " digits.");
+        if (!Conversions.fits(signed)) {
+            throw FunctionArguments.wrong(0, "This number has more than " + Conversions.LARGEST_NUMBER + " digits.");
         }
         return new Numeric(signed);
     }

@@ -1,5 +1,6 @@
 package io.skep.plans.text.eval.function;
 
+import io.skep.plans.hcl.codec.OperandException;
 import java.util.List;
 
 /**
@@ -12,18 +13,18 @@ public interface Outside {
     Outside NONE = new Outside() {
         @Override
         public String environment(String name) {
-            throw Problem.of("Not read here", "The environment is read where a topology is planned or applied.");
+            throw OperandException.of("Not read here", "The environment is read where a topology is planned or applied.");
         }
 
         @Override
         public String program(List<String> words) {
-            throw Problem.of("Not run here", "Programs are run where a topology is planned or applied.");
+            throw OperandException.of("Not run here", "Programs are run where a topology is planned or applied.");
         }
     };
 
-    /** The variable of the environment; fails with {@link Problem} where there is none. */
+    /** The variable of the environment; fails with {@link OperandException} where there is none. */
     String environment(String name);
 
-    /** What a program prints, without the end of its last line; fails with {@link Problem} where it fails. */
+    /** What a program prints, without the end of its last line; fails with {@link OperandException} where it fails. */
     String program(List<String> words);
 }

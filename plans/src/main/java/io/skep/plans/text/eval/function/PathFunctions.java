@@ -1,9 +1,10 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Value.Unique;
@@ -20,9 +21,9 @@ import java.util.stream.Stream;
 /** Names of files and folders. Parts of a path are separated by {@code /}. */
 final class PathFunctions {
 
-    private final Folder folder;
+    private final BaseDirectory folder;
 
-    PathFunctions(Folder folder) {
+    PathFunctions(BaseDirectory folder) {
         this.folder = folder;
     }
 
@@ -30,7 +31,7 @@ final class PathFunctions {
         return List.of(
                 Function.named("basename").takes(TEXT, "path").gives(with -> new Text(last(with.text(0)))),
                 Function.named("dirname").takes(TEXT, "path").gives(with -> new Text(around(with.text(0)))),
-                Function.named("pathexpand").takes(TEXT, "path").gives(with -> new Text(Folder.expanded(with.text(0)))),
+                Function.named("pathexpand").takes(TEXT, "path").gives(with -> new Text(BaseDirectory.expanded(with.text(0)))),
                 Function.named("abspath").takes(TEXT, "path").gives(with -> new Text(absolute(with.text(0)))),
                 Function.named("fileset")
                         .takes(TEXT, "path")
@@ -72,7 +73,7 @@ final class PathFunctions {
     }
 
     /** The files below a folder whose path from there fits a pattern. */
-    private Value found(Arguments with) {
+    private Value found(FunctionArguments with) {
         Path start = folder.find(with.text(0));
         Pattern pattern = pattern(with.text(1));
         TreeSet<String> found = new TreeSet<>();
@@ -83,14 +84,14 @@ final class PathFunctions {
             int seen = 0;
             for (Iterator<Path> each = below.iterator(); each.hasNext(); ) {
                 Path file = each.next();
-                Limits.elements(seen++);
+                ValueLimits.elements(seen++);
                 String path = start.relativize(file).toString().replace('\\', '/');
                 if (pattern.matches(path) && Files.isRegularFile(file)) {
                     found.add(path);
                 }
             }
         } catch (IOException | UncheckedIOException failure) {
-            throw Arguments.wrong(
+            throw FunctionArguments.wrong(
                     0, "The folder \"" + with.text(0) + "\" cannot be read: " + failure.getMessage() + ".");
         }
         return new Unique(found);
@@ -111,7 +112,7 @@ final class PathFunctions {
             } else if (letter == '[') {
                 int end = glob.indexOf(']', at);
                 if (end < 0) {
-                    throw Arguments.wrong(1, "The bracket of this pattern is not closed.");
+                    throw FunctionArguments.wrong(1, "The bracket of this pattern is not closed.");
                 }
                 regex.append(glob.substring(at, end + 1).replace("\\", "\\\\"));
                 at = end;
@@ -131,7 +132,7 @@ final class PathFunctions {
         try {
             return Pattern.compile(regex.toString());
         } catch (PatternSyntaxException wrong) {
-            throw Arguments.wrong(1, "This is not a pattern for files, such as \"conf/**/*.json\".");
+            throw FunctionArguments.wrong(1, "This is not a pattern for files, such as \"conf/**/*.json\".");
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.LIST;
+import static io.skep.plans.text.eval.function.ParameterType.LIST;
 
+import io.skep.plans.hcl.codec.ValueLimits;
 import io.skep.plans.text.value.Unification;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Bool;
@@ -37,7 +38,7 @@ final class SetFunctions {
 
     private SetFunctions() {}
 
-    private static Value combined(Arguments with, BiConsumer<Set<Value>, List<Value>> step) {
+    private static Value combined(FunctionArguments with, BiConsumer<Set<Value>, List<Value>> step) {
         List<Value> all = new ArrayList<>();
         for (int index = 0; index < with.count(); index++) {
             all.addAll(with.list(index));
@@ -72,16 +73,16 @@ final class SetFunctions {
 
     private static List<Value> unified(List<Value> items) {
         return Unification.all(items)
-                .orElseThrow(() -> Arguments.wrong(0, "The elements of a set must have one type."));
+                .orElseThrow(() -> FunctionArguments.wrong(0, "The elements of a set must have one type."));
     }
 
-    private static Value product(Arguments with) {
+    private static Value product(FunctionArguments with) {
         if (with.count() < 2) {
             throw with.failed("at least two sets are needed.");
         }
         List<List<Value>> rows = List.of(List.of());
         for (int index = 0; index < with.count(); index++) {
-            Limits.elements((long) rows.size() * with.list(index).size());
+            ValueLimits.elements((long) rows.size() * with.list(index).size());
             List<List<Value>> longer = new ArrayList<>();
             for (List<Value> row : rows) {
                 for (Value item : with.list(index)) {

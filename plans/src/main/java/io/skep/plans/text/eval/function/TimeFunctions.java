@@ -1,6 +1,6 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
 
 import io.skep.plans.text.value.Value.Text;
 import io.skep.plans.text.value.Values;
@@ -49,7 +49,7 @@ final class TimeFunctions {
                 Function.named("formatdate")
                         .takes(TEXT, "format")
                         .takes(TEXT, "time")
-                        .gives(with -> new Text(DateFormat.text(with.text(0), time(with, 1)))),
+                        .gives(with -> new Text(DateFormatter.text(with.text(0), time(with, 1)))),
                 Function.named("timeadd")
                         .takes(TEXT, "timestamp")
                         .takes(TEXT, "duration")
@@ -62,16 +62,16 @@ final class TimeFunctions {
                                 .compareTo(time(with, 1).toInstant())))));
     }
 
-    private static OffsetDateTime time(Arguments with, int index) {
+    private static OffsetDateTime time(FunctionArguments with, int index) {
         String written = with.text(index);
         try {
             if (FORM.matcher(written).matches()) {
                 return OffsetDateTime.parse(written);
             }
         } catch (DateTimeException noSuchTime) {
-            throw Arguments.wrong(index, "There is no such time: " + written + ".");
+            throw FunctionArguments.wrong(index, "There is no such time: " + written + ".");
         }
-        throw Arguments.wrong(index, "This is not a time as RFC 3339 writes it, such as 2026-11-21T10:00:00Z.");
+        throw FunctionArguments.wrong(index, "This is not a time as RFC 3339 writes it, such as 2026-11-21T10:00:00Z.");
     }
 
     private static String sum(OffsetDateTime time, Duration duration) {
@@ -81,9 +81,9 @@ final class TimeFunctions {
                 return WRITTEN.format(sum);
             }
         } catch (DateTimeException | ArithmeticException tooFar) {
-            throw Arguments.wrong(1, "That leads out of the years 0 to 9999.");
+            throw FunctionArguments.wrong(1, "That leads out of the years 0 to 9999.");
         }
-        throw Arguments.wrong(1, "That leads out of the years 0 to 9999.");
+        throw FunctionArguments.wrong(1, "That leads out of the years 0 to 9999.");
     }
 
     /** A duration such as {@code -1h30m} or {@code 1.5h}; {@code 0} needs no unit. */
@@ -101,7 +101,7 @@ final class TimeFunctions {
             done = step.end();
         }
         if (done == 0 || done < steps.length() || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-            throw Arguments.wrong(
+            throw FunctionArguments.wrong(
                     1, "This is not a duration such as \"1h30m\" or \"-10s\"; the units are h, m, s, ms, us and ns.");
         }
         Duration duration = Duration.ofNanos(nanoseconds.longValue());

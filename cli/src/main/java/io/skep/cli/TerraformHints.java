@@ -1,0 +1,101 @@
+package io.skep.cli;
+
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Commands and flags that Terraform has and skep does not, each with what to do instead. */
+final class TerraformHints {
+
+    private static final String NO_INIT =
+            "skep needs no init: its drivers are built in and its modules are local directories. Run `skep plan`.";
+    private static final String NO_CLOUD =
+            "skep has no hosted service. Backends read their credentials from the environment.";
+
+    private TerraformHints() {}
+
+    /** Returns what replaces one of Terraform's commands. */
+    static Optional<String> forCommand(String command) {
+        return Optional.ofNullable(
+                switch (command) {
+                    case "taint" -> "To replace a resource, run `skep apply -replace=ADDRESS`.";
+                    case "untaint" ->
+                        "skep never marks a resource as tainted: `skep apply` resumes an incomplete one, and -replace=ADDRESS applies to one run only.";
+                    case "refresh" -> "To update the state from what exists, run `skep apply -refresh-only`.";
+                    case "get", "modules" ->
+                        "Modules are local directories, so there is nothing to download. To check them, run `skep validate`.";
+                    case "providers" ->
+                        "skep has built-in drivers instead of providers. To see their fields, run `skep explain host`.";
+                    case "metadata" -> "To see the blocks and fields of a topology, run `skep explain`.";
+                    case "login", "logout" -> NO_CLOUD;
+                    case "query" -> "To find existing resources, run `skep adopt` or `skep orphans`.";
+                    default -> null;
+                });
+    }
+
+    /** Returns what replaces those of a command's unknown arguments that Terraform has. */
+    static List<String> forArguments(String command, List<String> unknown) {
+        return unknown.stream()
+                .flatMap(argument -> forArgument(command, argument.replaceFirst("(?s)=.*", "")).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> forArgument(String command, String name) {
+        boolean init = command.equals("init");
+        return Optional.ofNullable(
+                switch (name) {
+                    case "--backend-config" ->
+                        "Configure the backend in skep { state { ... } }. That block can use variables: set them with -var, -var-file or SKEP_VAR_name. No init is needed.";
+                    case "--migrate-state", "--force-copy" ->
+                        "To move the local state to a backend, run `skep state migrate`. Between backends, use `skep state pull` and `skep state push`.";
+                    case "--reconfigure", "--backend" ->
+                        "skep reads the backend from skep { state { ... } } on every run, so no init is needed. `skep validate` never contacts it.";
+                    case "--upgrade", "--get", "--plugin-dir", "--lockfile" -> NO_INIT;
+                    case "--input", "--lock", "--lock-timeout" ->
+                        init
+                                ? NO_INIT
+                                : command.equals("new")
+                                        ? "Creating a workspace takes no lock, so omit this flag."
+                                        : null;
+                    case "--from-module" -> "To start from an example, run `skep init -example NAME`.";
+                    case "--state", "--state-out" ->
+                        "The state is in .skep or in the backend of skep { state { ... } }. For a second state, run `skep workspace new NAME`. To export or import one, use `skep state pull` and `skep state push`.";
+                    case "--backup", "--backup-out" ->
+                        "skep keeps earlier states by itself. To list them, run `skep state generations`.";
+                    case "--generate-config-out" -> "To generate the topology of an existing swarm, run `skep adopt`.";
+                    case "--config" -> "To use another directory, run `skep -chdir=DIR COMMAND`.";
+                    case "--chdir" -> "-chdir comes before the command: `skep -chdir=DIR COMMAND`.";
+                    case "--force" ->
+                        command.equals("destroy") || command.equals("apply")
+                                ? "To skip the approval, use -auto-approve."
+                                : null;
+                    case "--ignore-remote-version" -> NO_CLOUD;
+                    case "--id" -> "To find a resource by its ID, search the output of `skep show -json`.";
+                    case "--draw-cycles", "--module-depth" ->
+                        "`skep graph` always draws every module, and `skep validate` reports cycles.";
+                    case "--show-sensitive" ->
+                        "The state holds no sensitive values. To compute one, run `skep console` and enter nonsensitive(VALUE).";
+                    case "replace-provider" ->
+                        "skep has built-in drivers instead of providers. Change the host's driver block and run `skep plan`.";
+                    case "-v" -> command.equals("skep") ? "To see the version, run `skep version`." : null;
+                    default -> null;
+                });
+    }
+
+    /** Pipelines pass these flags to every command. One that prints no colors or no warnings accepts them without effect. */
+    static void acceptDisplayFlags(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        for (String flag : List.of("--no-color", "--compact-warnings")) {
+            if (spec.findOption(flag) == null) {
+                spec.addOption(OptionSpec.builder(flag)
+                        .type(boolean.class)
+                        .hidden(true)
+                        .build());
+            }
+        }
+        command.getSubcommands().values().forEach(TerraformHints::acceptDisplayFlags);
+    }
+}

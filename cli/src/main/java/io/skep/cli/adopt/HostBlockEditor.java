@@ -1,0 +1,99 @@
+package io.skep.cli.adopt;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Block;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.AdoptedResource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Writes into the {@code host} blocks of a topology that the hosts have engines and what they are in a swarm. What stands there already stays. Pure.
+ *
+ * @param blocks what is to stand in them, by the addresses of the hosts
+ */
+public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) {
+
+    private static final HclBlockWriter TEXT = new HclBlockWriter(Set.of());
+
+    /**
+     * The files that change, by name.
+     *
+     * @throws UserError where a block stands for several hosts that are different nodes, or is in no file of HCL
+     */
+    public SortedMap<String, String> of(List<SourceFile> files) {
+        SortedMap<String, List<AdoptedResource>> byName = byName();
+        TreeMap<String, String> changed = new TreeMap<>();
+        for (SourceFile file : files) {
+            if (file.name().endsWith(".hcl")) {
+                String text = edited(file, byName);
+                if (!text.equals(file.text())) {
+                    changed.put(file.name(), AdoptedTopology.laidOut(file.name(), text));
+                }
+            }
+        }
+        if (!byName.isEmpty()) {
+            throw new UserError("The block of host." + byName.firstKey()
+                    + " is in no *.hcl file of the topology's folder;" + " adopt writes into such blocks only");
+        }
+        return changed;
+    }
+
+    /** What is to stand in each block, whose instances must all be alike. */
+    private SortedMap<String, List<AdoptedResource>> byName() {
+        TreeMap<String, List<AdoptedResource>> byName = new TreeMap<>();
+        for (Map.Entry<Address, List<AdoptedResource>> host : blocks.entrySet()) {
+            List<AdoptedResource> before = byName.putIfAbsent(host.getKey().name(), host.getValue());
+            if (before != null && !bodies(before).equals(bodies(host.getValue()))) {
+                throw new UserError("The hosts of host." + host.getKey().name()
+                        + " are different nodes (role, labels, availability or legacy swarm of "
+                        + before.getFirst().address() + " and "
+                        + host.getValue().getFirst().address()
+                        + "). Give each kind of them a host block of its own");
+            }
+        }
+        return byName;
+    }
+
+    private static List<Entries> bodies(List<AdoptedResource> blocks) {
+        return blocks.stream().map(AdoptedResource::body).toList();
+    }
+
+    private static String word(AdoptedResource block) {
+        return block.address().kind().equals("node") ? "swarm" : block.address().kind();
+    }
+
+    private static String edited(SourceFile file, SortedMap<String, List<AdoptedResource>> byName) {
+        List<Block> hosts =
+                new ArrayList<>(HclSyntax.parseHcl(file, new Diagnostics()).body().blocks("host"));
+        hosts.sort(Comparator.comparingInt((Block block) -> block.range().end().offset())
+                .reversed());
+        StringBuilder text = new StringBuilder(file.text());
+        for (Block host : hosts) {
+            List<AdoptedResource> blocks = host.labels().isEmpty()
+                    ? null
+                    : byName.remove(host.labels().getFirst().text());
+            if (blocks != null) {
+                StringBuilder inner =
+                        new StringBuilder(host.body().blocks("engine").isEmpty() ? "\nengine {}\n" : "");
+                blocks.stream()
+                        .filter(each -> host.body().blocks(word(each)).isEmpty())
+                        .forEach(each ->
+                                inner.append('\n').append(word(each)).append(TEXT.braces(each.schema(), each.body())));
+                int brace = host.range().end().offset() - 1;
+                boolean ownLine = text.charAt(brace - 1) == '\n';
+                text.insert(brace, (ownLine || inner.isEmpty() ? "" : "\n") + inner);
+            }
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,50 @@
+package io.skep.cli.command.connect;
+
+import io.skep.cli.access.TlsEngine;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.ExitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Prints the options with which {@code docker} speaks with a host's engine over TLS. Reads the record only. */
+@Command(
+        name = "config",
+        description = "Print docker flags that connect to an engine over TLS.",
+        footer = "  skep config manager-1")
+public final class ConfigCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private SkepCommand skep;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
+    private @Nullable String host;
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "Use this client's certificate. Default: the first client.")
+    private @Nullable String client;
+
+    @Override
+    public Integer call() {
+        TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+        skep.around()
+                .out()
+                .println(io.skep.plans.remote.Command.quoted(List.of(
+                        "--tlsverify",
+                        "--tlscacert=" + engine.files().resolve("ca.pem"),
+                        "--tlscert=" + engine.files().resolve("cert.pem"),
+                        "--tlskey=" + engine.files().resolve("key.pem"),
+                        "-H=" + engine.endpoint())));
+        return ExitCode.SUCCESS.number();
+    }
+}

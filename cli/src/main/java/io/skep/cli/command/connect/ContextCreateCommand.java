@@ -1,0 +1,56 @@
+package io.skep.cli.command.connect;
+
+import io.skep.cli.access.DockerContexts;
+import io.skep.cli.access.TlsEngine;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes a context; each apply lets it follow what is renewed, and removes it with its engine. */
+@Command(
+        name = "create",
+        description = {"Create a Docker context for a host's engine.", "Each apply keeps the context up to date."},
+        footer = "  skep context create manager-1 -name=production")
+public final class ContextCreateCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
+    private @Nullable String host;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The name of the context. Default: TOPOLOGY-HOST.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "Use this client's certificate. Default: the first client.")
+    private @Nullable String client;
+
+    @Override
+    public Integer call() {
+        SkepCommand skep = SkepCommand.of(spec);
+        TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+        String topology =
+                skep.state().map(State::topology).orElseThrow(() -> new UserError("Nothing is recorded here yet"));
+        String chosen = name == null ? topology + "-" + engine.name() : name;
+        new DockerContexts(skep).create(chosen, engine);
+        skep.around()
+                .out()
+                .println("The context \"" + chosen + "\" is made. To use it, type:\n  docker context use " + chosen);
+        return ExitCode.SUCCESS.number();
+    }
+}

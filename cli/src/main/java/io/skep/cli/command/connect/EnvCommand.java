@@ -1,0 +1,80 @@
+package io.skep.cli.command.connect;
+
+import io.skep.cli.access.TlsEngine;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.ShellSyntax;
+import io.skep.plans.failure.UserError;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Prints what a shell is to be told so that {@code docker} speaks with a host's engine over TLS. Reads the record only. */
+@Command(
+        name = "env",
+        description = {
+            "Print variables that connect docker to an engine over TLS.",
+            "Load them with: eval \"$(skep env HOST)\""
+        },
+        footer = "  skep env manager-1")
+public final class EnvCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private SkepCommand skep;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "Host name or resource address. Optional if only one engine has TLS.")
+    private @Nullable String host;
+
+    @Option(
+            names = "--shell",
+            paramLabel = "SHELL",
+            description = "The syntax: sh, fish, powershell, cmd, tcsh or emacs. Default: that of $SHELL.")
+    private @Nullable String shell;
+
+    @Option(
+            names = {"-u", "--unset"},
+            description = "Print commands that unset the variables.")
+    private boolean unset;
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            description = "Use this client's certificate. Default: the first client.")
+    private @Nullable String client;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = skep.around().out();
+        ShellSyntax chosen = shell();
+        if (unset) {
+            for (String name :
+                    new String[] {"DOCKER_TLS_VERIFY", "DOCKER_HOST", "DOCKER_CERT_PATH", "DOCKER_MACHINE_NAME"}) {
+                out.println(chosen.unset(name));
+            }
+        } else {
+            TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+            out.println(chosen.set("DOCKER_TLS_VERIFY", "1"));
+            out.println(chosen.set("DOCKER_HOST", engine.endpoint()));
+            out.println(chosen.set("DOCKER_CERT_PATH", engine.files().toString()));
+            out.println(chosen.set("DOCKER_MACHINE_NAME", engine.name()));
+        }
+        out.println(chosen.usage(skep.typed() + " env" + (unset ? " -unset" : host == null ? "" : " " + host)));
+        return ExitCode.SUCCESS.number();
+    }
+
+    private ShellSyntax shell() {
+        return shell == null
+                ? ShellSyntax.around(skep.around().environment())
+                : ShellSyntax.of(shell)
+                        .orElseThrow(() -> new UserError("There is no shell \"" + shell + "\" here. There is "
+                                + String.join(", ", ShellSyntax.words()) + "."));
+    }
+}

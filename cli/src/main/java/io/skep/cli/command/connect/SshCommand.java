@@ -1,0 +1,88 @@
+package io.skep.cli.command.connect;
+
+import io.skep.cli.access.SshConfig;
+import io.skep.cli.access.SshSyntax;
+import io.skep.cli.context.Checkout;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.VariableOptions;
+import io.skep.cli.operation.SelectedHost;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Opens a terminal on a host, or runs a command there, with the ssh of this machine and all that skep knows of the way there. */
+@Command(
+        name = "ssh",
+        description = {
+            "Open a shell or run a command on a host.",
+            "Runs this machine's ssh with the topology's keys, jump hosts and host keys, and exits with its exit code."
+        },
+        footer = {"  skep ssh manager-1", "  skep ssh manager-1 -- docker node ls"})
+public final class SshCommand implements Callable<Integer> {
+    private static final String PROGRAM = "ssh";
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
+    private SkepCommand skep;
+
+    @Parameters(index = "0", paramLabel = "HOST", description = "Name or resource address of a host in the state.")
+    private String host = "";
+
+    @Parameters(index = "1..*", paramLabel = "WORD", description = "A command to run, after --. Default: open a shell.")
+    private final List<String> words = new ArrayList<>();
+
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Optional<State> state = Checkout.state(skep, variables.given(skep.directory()));
+        SelectedHost known = SelectedHost.named(host, state);
+        new LocalPaths(skep.directory())
+                .missingGeneratedKey(known.recorded().outputs())
+                .ifPresent(key -> {
+                    throw new UserError(GeneratedKeys.missing(key) + ".");
+                });
+        SshConfig config = new SshConfig(skep);
+        state.ifPresent(config::write);
+        List<String> command = new ArrayList<>(List.of(
+                program(skep.around().environment()).toString(),
+                "-F",
+                config.file().toString(),
+                SshSyntax.alias(known.name())));
+        if (!words.isEmpty()) {
+            command.add("--");
+            command.addAll(words);
+        }
+        skep.around().out().flush();
+        try {
+            return new ProcessBuilder(command).inheritIO().start().waitFor();
+        } catch (IOException failed) {
+            throw new UserError("Cannot start " + command.getFirst() + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    private static Path program(Map<String, String> environment) {
+        for (String folder : environment.getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+            Path program = Path.of(folder.isEmpty() ? "." : folder).resolve(PROGRAM);
+            if (Files.isExecutable(program)) {
+                return program;
+            }
+        }
+        throw new UserError("There is no ssh on this machine. To get it, type: apt-get install openssh-client");
+    }
+}

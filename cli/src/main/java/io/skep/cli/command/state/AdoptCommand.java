@@ -1,0 +1,73 @@
+package io.skep.cli.command.state;
+
+import io.skep.cli.adopt.HostBlockWriter;
+import io.skep.cli.session.CommandSession;
+import io.skep.cli.session.SessionOptions;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.failure.UserError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes a topology for a swarm that was made by hand. Only looks at hosts; writes files of the topology's folder. */
+@Command(
+        name = "adopt",
+        description = {
+            "Generate a topology that imports an existing swarm.",
+            "Uses the hosts of the topology in this directory, or discovers them from a manager's address."
+        },
+        footer = "  skep adopt -address=192.0.2.10 -user=admin")
+public final class AdoptCommand implements Callable<Integer> {
+    @Mixin
+    private final SessionOptions options = new SessionOptions();
+
+    @Option(
+            names = "--address",
+            paramLabel = "ADDRESS",
+            description = "A manager, through which the other nodes are discovered. Repeatable.")
+    private final List<String> addresses = new ArrayList<>();
+
+    @Option(names = "--user", defaultValue = "root", paramLabel = "USER", description = "The SSH user. Default: root.")
+    private String user = "root";
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "The SSH private key. Default: the keys of the SSH agent.")
+    private @Nullable String key;
+
+    @Option(names = "--port", defaultValue = "22", paramLabel = "N", description = "The SSH port. Default: 22.")
+    private int port;
+
+    @Option(
+            names = "--known-hosts",
+            paramLabel = "FILE",
+            description = "The known_hosts file. Default: ~/.ssh/known_hosts.")
+    private @Nullable String knownHosts;
+
+    @Option(
+            names = "--out",
+            defaultValue = "adopted.hcl",
+            paramLabel = "FILE",
+            description = "The file to write. Default: adopted.hcl.")
+    private String out = "adopted.hcl";
+
+    @Override
+    public Integer call() throws Exception {
+        return options.doing(this::adopt);
+    }
+
+    private ExitCode adopt(CommandSession work) throws InterruptedException {
+        if (!out.endsWith(".hcl")) {
+            throw new UserError("A topology is written in *.hcl, not in " + out + ".");
+        }
+        AdoptWorkflow adopting = new AdoptWorkflow(work, out);
+        HostBlockWriter machines = new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));
+        return addresses.isEmpty() ? adopting.ofTheTopology() : adopting.of(addresses, machines);
+    }
+}

@@ -1,0 +1,50 @@
+package io.skep.cli.command.state;
+
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Lists what is recorded, one address a line. */
+@Command(
+        name = "list",
+        description = "List the resources in the state.",
+        footer = {"  skep state list", "  skep state list host"})
+public final class StateListCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Parameters(
+            arity = "0..*",
+            paramLabel = "ADDRESS",
+            description = "List only a kind, the instances of kind.name, the contents of module.name, or one address.")
+    private final List<String> wanted = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+        SkepCommand skep = SkepCommand.of(spec);
+        skep.state()
+                .map(State::resources)
+                .ifPresent(resources -> resources.keySet().stream()
+                        .filter(this::asked)
+                        .forEach(address -> skep.around().out().println(address)));
+        return ExitCode.SUCCESS.number();
+    }
+
+    private boolean asked(Address address) {
+        return wanted.isEmpty()
+                || wanted.stream()
+                        .anyMatch(each -> each.equals(address.toString())
+                                || each.equals(address.kind())
+                                || address.isBelow(each)
+                                || each.equals(address.block().toString()));
+    }
+}

@@ -1,0 +1,39 @@
+package io.skep.cli.command.state;
+
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.operation.StateUpdate;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.core.keys.PulledState;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.BackendStateStore;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints the whole state as one JSON document. */
+@Command(
+        name = "pull",
+        description = {
+            "Print the state as a JSON document.",
+            "skep state push reads this format. Sensitive values appear only as salted digests, and generated keys only encrypted."
+        },
+        footer = "  skep state pull")
+public final class StatePullCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        SkepCommand skep = SkepCommand.of(spec);
+        BackendStateStore store = skep.store();
+        State state = store.load().orElseThrow(StateUpdate::nothingYet);
+        store.remarks().forEach(remark -> skep.around().err().println("Warning: " + remark));
+        String snapshot = new String(store.texts().inClear().snapshot(state), StandardCharsets.UTF_8);
+        skep.around().data().print(new PulledState(snapshot, store.keys().flatMap(keys -> keys.export(state))).text());
+        skep.around().out().flush();
+        return ExitCode.SUCCESS.number();
+    }
+}

@@ -1,0 +1,55 @@
+package io.skep.cli.command.state;
+
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.Suggestions;
+import io.skep.cli.terminal.AnsiStyle;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.view.plan.StateView;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.resource.Address;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Shows everything recorded of one resource. */
+@Command(name = "show", description = "Show one resource in the state.", footer = "  skep state show service.web")
+public final class StateShowCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "ADDRESS", description = "Such as host.web or host.worker[\"a\"].")
+    @SuppressWarnings("NullAway.Init") // required, so picocli sets it before call()
+    private String wanted;
+
+    @Override
+    public Integer call() {
+        SkepCommand skep = SkepCommand.of(spec);
+        SortedMap<Address, ResourceState> resources =
+                skep.state().map(State::resources).orElseGet(TreeMap::new);
+        ResourceState found = resources.values().stream()
+                .filter(each -> each.address().toString().equals(wanted))
+                .findFirst()
+                .orElseThrow(() -> unknown(resources));
+        skep.around().out().print(StateView.of(found, AnsiStyle.PLAIN));
+        skep.around().out().flush();
+        return ExitCode.SUCCESS.number();
+    }
+
+    private UserError unknown(SortedMap<Address, ResourceState> resources) {
+        return new UserError("Nothing is recorded of " + wanted + "."
+                + Suggestions.to(
+                                wanted,
+                                resources.keySet().stream()
+                                        .map(Address::toString)
+                                        .toList())
+                        .map(close -> " Did you mean " + close + "?")
+                        .orElse(" skep state list shows all there is."));
+    }
+}

@@ -1,0 +1,97 @@
+package io.skep.cli.command.tools;
+
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.VariableOptions;
+import io.skep.cli.terminal.ExitCode;
+import io.skep.cli.testrunner.CompositeTestReporter;
+import io.skep.cli.testrunner.HumanTestReporter;
+import io.skep.cli.testrunner.JsonTestReporter;
+import io.skep.cli.testrunner.JunitTestReporter;
+import io.skep.cli.testrunner.TestFiles;
+import io.skep.cli.testrunner.TestReporter;
+import io.skep.cli.testrunner.TestSuiteRunner;
+import io.skep.cli.view.progress.JsonProgress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** Plays the topology's test files in a simulated world. Looks at no host, and changes neither state nor host. */
+@Command(
+        name = "test",
+        description = {
+            "Run *.skeptest.hcl files on a simulated fleet.",
+            "No real host is touched, whichever drivers the topology names. Exits with 1 if a test fails."
+        },
+        footer = {"  skep test", "  skep test -filter=tests/repair.skeptest.hcl -verbose"})
+public final class TestCommand implements Callable<Integer> {
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // set by picocli before call()
+    private SkepCommand skep;
+
+    @Mixin
+    private final VariableOptions variables = new VariableOptions();
+
+    @Option(
+            names = "--test-directory",
+            defaultValue = TestFiles.FOLDER,
+            paramLabel = "DIR",
+            description = "A directory with test files, in addition to the topology's own. Default: tests.")
+    private Path directory = Path.of(TestFiles.FOLDER);
+
+    @Option(names = "--filter", paramLabel = "FILE", description = "Run only this test file. Repeatable.")
+    private final List<String> filters = new ArrayList<>();
+
+    @Option(names = "--verbose", description = "Show the plan or the resulting state of each run.")
+    private boolean verbose;
+
+    @Option(names = "--json", description = "Print one JSON object per line.")
+    private boolean json;
+
+    @Option(
+            names = "--junit-xml",
+            paramLabel = "FILE",
+            description = "Also write the results to this file, as JUnit XML.")
+    private @Nullable Path junit;
+
+    @Option(names = "--no-color", description = "Disable colored output. NO_COLOR in the environment does the same.")
+    private boolean noColour;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        TestReporter report = report();
+        TestFiles found = TestFiles.read(skep.directory(), directory, filters);
+        report.unreadable(found.problems().list(), found.sources());
+        if (found.problems().hasErrors()) {
+            return ExitCode.FAILED.number();
+        }
+        boolean success = new TestSuiteRunner(skep, variables.given(skep.directory()), report)
+                .play(found.files())
+                .success();
+        return (success ? ExitCode.SUCCESS : ExitCode.FAILED).number();
+    }
+
+    private TestReporter report() {
+        return junit == null
+                ? shown()
+                : new CompositeTestReporter(
+                        List.of(shown(), new JunitTestReporter(skep.directory().resolve(junit))));
+    }
+
+    private TestReporter shown() {
+        CommandContext around = skep.around();
+        return json
+                ? new JsonTestReporter(new JsonProgress(around.out(), around.pace()::now), verbose)
+                : new HumanTestReporter(
+                        around.out(),
+                        around.err(),
+                        around.terminal().apply(noColour).paint(),
+                        verbose);
+    }
+}

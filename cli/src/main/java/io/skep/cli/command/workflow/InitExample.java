@@ -1,0 +1,43 @@
+package io.skep.cli.command.workflow;
+
+import io.skep.cli.context.SkepCommand;
+import io.skep.cli.context.Suggestions;
+import io.skep.cli.init.Example;
+import io.skep.cli.init.ExampleWriter;
+import io.skep.plans.failure.UserError;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** {@code skep init -example}: writes one example, or lists them all. */
+record InitExample(SkepCommand skep) {
+
+    void run(String name) {
+        PrintWriter out = skep.around().out();
+        if (name.isEmpty()) {
+            out.println(catalog());
+            return;
+        }
+        Example example = Example.named(name).orElseThrow(() -> unknown(name));
+        ExampleWriter.Result result = new ExampleWriter(skep.directory()).write(example);
+        out.println("Wrote the example \"" + name + "\": " + example.summary() + ".\n");
+        result.created().forEach(file -> out.println("  created  " + file));
+        result.extended().forEach(file -> out.println("  extended " + file));
+        result.kept().forEach(file -> out.println("  kept     " + file + " (it existed already)"));
+        out.println("\nNext, run: " + skep.typed() + " " + example.firstCommand());
+    }
+
+    private static UserError unknown(String name) {
+        List<String> names = Example.ALL.stream().map(Example::name).toList();
+        String suggestion = Suggestions.to(name, names)
+                .map(closest -> " Did you mean \"" + closest + "\"?")
+                .orElse("");
+        return new UserError("There is no example \"" + name + "\"." + suggestion + "\n\n" + catalog());
+    }
+
+    private static String catalog() {
+        return Example.ALL.stream()
+                .map(example -> "  %-18s %s".formatted(example.name(), example.summary()))
+                .collect(Collectors.joining("\n", "Examples, for skep init -example NAME:\n", ""));
+    }
+}

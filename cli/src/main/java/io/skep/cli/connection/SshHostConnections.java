@@ -1,0 +1,47 @@
+package io.skep.cli.connection;
+
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.ssh.SshConnections;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Connections over SSH, to the endpoints that hosts' outputs describe. */
+public final class SshHostConnections implements HostConnections {
+    private static final Duration BOOT = Duration.ofSeconds(60);
+
+    private final SshConnections connections = SshConnections.ofEnvironment();
+
+    @Override
+    public ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connect(host, outputs, Duration.ZERO, _ -> {});
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return connect(host, outputs, BOOT, _ -> {});
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs, Consumer<String> waiting)
+            throws RemoteException, InterruptedException {
+        return connect(host, outputs, BOOT, waiting);
+    }
+
+    private Connection connect(Address host, Entries outputs, Duration patience, Consumer<String> waiting)
+            throws RemoteException, InterruptedException {
+        Endpoint endpoint = Endpoint.fromOutputs(outputs)
+                .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
+        return connections.connect(Values.textOf(outputs, "name").orElse(host.name()), endpoint, patience, waiting);
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.skep.cli.context;
+
+import io.skep.plans.core.keys.KeyUsage;
+import io.skep.plans.core.state.State;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.tls.CertificateAuthority;
+import io.skep.provision.tls.ClientType;
+import java.nio.file.Path;
+
+/** Relates the files in a workspace's data directory to hosts, the CA and its clients. */
+record CheckoutKeys(Path dataDirectory) implements KeyUsage {
+    @Override
+    public boolean hasCurrentCa(State state) {
+        return CertificateAuthority.isCurrent(dataDirectory, state);
+    }
+
+    @Override
+    public boolean needs(State state, String file) {
+        String[] parts = file.split("/", -1);
+        if (parts[0].equals(GeneratedKeys.TLS)) {
+            Address owner = parts.length == 2 ? CertificateAuthority.ADDRESS : Address.of(ClientType.KIND, parts[1]);
+            return state.recorded(owner).isPresent();
+        }
+        String key = "/" + file.replaceFirst("\\.pub$", "");
+        // A pending host may have the key installed before its outputs say so.
+        return state.resources().values().stream()
+                .filter(each -> each.address().kind().equals("host"))
+                .anyMatch(host -> host.pending()
+                        || Values.textOf(host.outputs(), "key").orElse("").endsWith(key));
+    }
+}

@@ -1,0 +1,52 @@
+package io.skep.cli.context;
+
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the variable files that Terraform would load by itself and skep does not. */
+final class TerraformVariableFiles {
+
+    private static final Pattern AUTOMATIC = Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
+
+    private TerraformVariableFiles() {}
+
+    /** Warns about each that was not given with {@code -var-file}. In a directory with {@code .tf} files, they are Terraform's own. */
+    static List<Diagnostic> warnings(Path directory, List<VariableInput> given) {
+        List<String> names = names(directory);
+        if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
+            return List.of();
+        }
+        return names.stream()
+                .filter(name -> AUTOMATIC.matcher(name).matches())
+                .filter(name -> given.stream()
+                        .noneMatch(each -> each instanceof VariableInput.InFile(Path file)
+                                && file.normalize().equals(directory.resolve(name))))
+                .map(name -> Diagnostic.warning(
+                                "Variable file is not loaded", "skep does not load " + name + " automatically.")
+                        .withHint("Rename it to "
+                                + name.replaceFirst("^terraform\\.tfvars", "skep.tfvars")
+                                        .replace(".tfvars", ".skepvars")
+                                + ", or pass it with -var-file."))
+                .toList();
+    }
+
+    private static List<String> names(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> directory.relativize(file).toString())
+                    .sorted()
+                    .toList();
+        } catch (IOException failed) {
+            throw new UncheckedIOException("Cannot read the directory " + directory, failed);
+        }
+    }
+}

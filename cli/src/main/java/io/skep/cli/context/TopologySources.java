@@ -1,0 +1,60 @@
+package io.skep.cli.context;
+
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.hcl.diagnostic.Sources;
+import io.skep.plans.hcl.parser.HclSyntax;
+import io.skep.plans.hcl.syntax.Body;
+import io.skep.plans.hcl.syntax.Document;
+import io.skep.plans.hcl.syntax.Documents;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a topology, for showing the lines that diagnostics are about. They are parsed once more for the names of
+ * the blocks around a place, which takes time, so only when a diagnostic is shown. Only HCL nests blocks as people see
+ * them.
+ */
+public final class TopologySources implements Sources {
+    private final List<SourceFile> files;
+    private @Nullable Documents documents;
+
+    TopologySources(List<SourceFile> files) {
+        this.files = List.copyOf(files);
+    }
+
+    /** The files that a plan was made from. */
+    public static Sources of(Plan plan) {
+        return new TopologySources(plan.sources().entrySet().stream()
+                .map(file -> new SourceFile(file.getKey().replaceFirst("^\\./", ""), file.getValue()))
+                .toList());
+    }
+
+    @Override
+    public Optional<SourceFile> file(String name) {
+        return documents().file(name);
+    }
+
+    @Override
+    public Optional<String> context(SourceRange place) {
+        return documents().context(place);
+    }
+
+    private synchronized Documents documents() {
+        Documents parsed = documents;
+        if (parsed == null) {
+            parsed = new Documents(files.stream().map(TopologySources::parsed).toList());
+            documents = parsed;
+        }
+        return parsed;
+    }
+
+    private static Document parsed(SourceFile file) {
+        return file.name().endsWith(".hcl")
+                ? HclSyntax.parseHcl(file, new Diagnostics())
+                : new Document(file, new Body(List.of(), List.of(), file.range(0, 0)));
+    }
+}

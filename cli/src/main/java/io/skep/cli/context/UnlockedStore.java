@@ -1,0 +1,42 @@
+package io.skep.cli.context;
+
+import io.skep.plans.core.state.Journal;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.state.StateStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A store whose lock the user has renounced with {@code -lock=false}. */
+public record UnlockedStore(StateStore store) implements StateStore {
+    @Override
+    public Optional<State> load() {
+        return store.load();
+    }
+
+    @Override
+    public List<String> remarks() {
+        return store.remarks();
+    }
+
+    @Override
+    public State begin(String topology, String lineage) {
+        return store.begin(topology, lineage);
+    }
+
+    @Override
+    public Journal open(State state, String topology, String plan) {
+        return store.open(state, topology, plan);
+    }
+
+    @Override
+    public State replace(State before, State after) {
+        return store.replace(before, after);
+    }
+
+    @Override
+    public StateLock lock(String operation, Duration patience) {
+        return () -> {};
+    }
+}

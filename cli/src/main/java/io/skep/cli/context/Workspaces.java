@@ -1,0 +1,101 @@
+package io.skep.cli.context;
+
+import io.skep.plans.backends.Backends;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.backends.remote.WorkspaceRegistry;
+import io.skep.plans.core.config.StateSettings;
+import io.skep.plans.core.config.VariableInput;
+import io.skep.plans.failure.UserError;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** The workspaces of a topology: directories in {@code .skep} with the local backend, and otherwise entries in the backend. */
+public final class Workspaces {
+
+    private final Workspace current;
+    private final Optional<Remote> remote;
+
+    private record Remote(
+            WorkspaceRegistry registry,
+            SortedSet<String> registered,
+            StateSettings settings,
+            BackendType.Asked environment) {}
+
+    private Workspaces(Workspace current, Optional<Remote> remote) {
+        this.current = current;
+        this.remote = remote;
+    }
+
+    /** Returns the workspaces in the topology's backend. Fails with {@link UserError} if its configuration is incomplete or it denies access. */
+    public static Workspaces of(SkepCommand skep, List<VariableInput> given) {
+        Workspace current = skep.workspace();
+        StateSettings settings = BackendConfig.settings(current, skep, given);
+        BackendType.Asked environment = BackendConfig.backendEnvironment(skep);
+        return new Workspaces(
+                current,
+                Backends.workspaces(settings, environment)
+                        .map(registry -> new Remote(registry, registry.names(), settings, environment)));
+    }
+
+    /**
+     * Does the same, but falls back to this checkout's workspaces with a warning. Scripts select a workspace before they supply the backend's
+     * variables, and a pipeline's credentials may be limited to one workspace.
+     */
+    public static Workspaces orLocal(SkepCommand skep, List<VariableInput> given) {
+        try {
+            return of(skep, given);
+        } catch (UserError unavailable) {
+            skep.around()
+                    .err()
+                    .println("Warning: Using only the workspaces of this checkout, not those in the backend. "
+                            + unavailable.getMessage());
+            return local(skep);
+        }
+    }
+
+    /** Returns the workspaces that this checkout knows without its backend. */
+    public static Workspaces local(SkepCommand skep) {
+        return new Workspaces(skep.workspace(), Optional.empty());
+    }
+
+    /** Returns all names in order. Earlier releases did not register workspaces, so this checkout's directories are checked for a state too. */
+    public SortedSet<String> names() {
+        if (remote.isEmpty()) {
+            return current.names();
+        }
+        SortedSet<String> names = new TreeSet<>(remote.get().registered());
+        names.add(Workspace.DEFAULT);
+        for (String name : current.names()) {
+            if (!names.contains(name) && hasState(new Workspace(name, current.own()))) {
+                names.add(name);
+            }
+        }
+        return names;
+    }
+
+    public boolean exists(Workspace workspace) {
+        return workspace.isDefault() || names().contains(workspace.name()) || hasState(workspace);
+    }
+
+    /** Makes a workspace visible to other checkouts. */
+    public void register(Workspace workspace) {
+        remote.filter(_ -> !workspace.isDefault())
+                .ifPresent(backend -> backend.registry().add(workspace.name()));
+    }
+
+    /** Removes a workspace's entry and directory, after its state was deleted. */
+    public void remove(Workspace workspace) {
+        remote.ifPresent(backend -> backend.registry().remove(workspace.name()));
+        workspace.delete();
+    }
+
+    private boolean hasState(Workspace workspace) {
+        return LocalStateStore.exists(workspace.folder())
+                || remote.filter(backend -> Backends.hasRemoteState(
+                                backend.settings().inWorkspace(workspace.name()), backend.environment()))
+                        .isPresent();
+    }
+}

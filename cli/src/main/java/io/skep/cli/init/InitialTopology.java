@@ -1,0 +1,44 @@
+package io.skep.cli.init;
+
+import io.skep.cli.adopt.AdoptedTopology;
+import io.skep.cli.adopt.HostBlockWriter;
+import io.skep.plans.text.value.ValuePrinter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** A topology in HCL that makes a swarm of machines; {@code managers} are those of them that manage it. Pure. */
+public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> managers) {
+
+    /** The file, laid out. */
+    public String of(String file) {
+        StringBuilder text = new StringBuilder();
+        List<InventoryHost> waiting = new ArrayList<>(managers);
+        TreeMap<String, String> labels = new TreeMap<>();
+        for (InventoryHost machine : machines) {
+            String label = HostBlockWriter.label(machine.name(), labels);
+            labels.put(label, machine.address());
+            host(text, label, machine, waiting.remove(machine) ? "manager" : "worker");
+        }
+        text.append("swarm {}\n");
+        return AdoptedTopology.laidOut(file, text.toString());
+    }
+
+    private static void host(StringBuilder text, String label, InventoryHost machine, String role) {
+        text.append("host ").append(ValuePrinter.quoted(label)).append(" {\ndriver \"generic\" {\n");
+        line(text, "address", ValuePrinter.quoted(machine.address()));
+        machine.user().ifPresent(user -> line(text, "user", ValuePrinter.quoted(user)));
+        machine.key().ifPresent(key -> line(text, "key", ValuePrinter.quoted(key)));
+        if (!machine.usualPort()) {
+            line(text, "port", Integer.toString(machine.port()));
+        }
+        machine.knownHosts().ifPresent(known -> line(text, "known_hosts", ValuePrinter.quoted(known)));
+        text.append("}\nengine {}\nswarm { role = ")
+                .append(ValuePrinter.quoted(role))
+                .append(" }\n}\n\n");
+    }
+
+    private static void line(StringBuilder text, String name, String value) {
+        text.append(name).append(" = ").append(value).append('\n');
+    }
+}

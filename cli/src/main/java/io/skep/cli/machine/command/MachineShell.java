@@ -1,0 +1,59 @@
+package io.skep.cli.machine.command;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The shells that {@code env} speaks to: how each sets and forgets a variable, and is told to run what is printed. */
+enum MachineShell {
+    BASH("export %s=\"%s\"", "unset %s", "#", "eval $(%s)"),
+    FISH("set -gx %s \"%s\";", "set -e %s;", "#", "eval (%s)"),
+    TCSH("setenv %s \"%s\";", "unsetenv %s;", ":", "eval `%s`"),
+    CMD("SET %s=%s", "SET %s=", "REM", "\t@FOR /f \"tokens=*\" %%i IN ('%s') DO @%%i"),
+    POWERSHELL("$Env:%s = \"%s\"", "Remove-Item Env:\\\\%s", "#", "& %s | Invoke-Expression"),
+    EMACS(
+            "(setenv \"%s\" \"%s\")",
+            "(setenv \"%s\" nil)", ";;", "(with-temp-buffer (shell-command \"%s\" (current-buffer)) (eval-buffer))");
+
+    private final String setting;
+    private final String forgetting;
+    private final String comment;
+    private final String running;
+
+    MachineShell(String setting, String forgetting, String comment, String running) {
+        this.setting = setting;
+        this.forgetting = forgetting;
+        this.comment = comment;
+        this.running = running;
+    }
+
+    /** The one asked for, else the user's own; all that are not known are spoken to as bash. */
+    static MachineShell of(String asked, Map<String, String> environment) {
+        String name = asked;
+        if (name.isEmpty()) {
+            Path file = Path.of(environment.getOrDefault("SHELL", "bash")).getFileName();
+            name = file == null ? "bash" : file.toString();
+        }
+        return switch (name) {
+            case "fish" -> FISH;
+            case "tcsh", "csh" -> TCSH;
+            case "cmd" -> CMD;
+            case "powershell", "pwsh" -> POWERSHELL;
+            case "emacs" -> EMACS;
+            default -> BASH;
+        };
+    }
+
+    String set(String variable, String value) {
+        return setting.formatted(variable, value);
+    }
+
+    String forget(String variable) {
+        return forgetting.formatted(variable);
+    }
+
+    /** Two lines that say how to run what a command line prints. */
+    String hint(String commandLine) {
+        return comment + " Run this command to configure your shell: \n" + comment + " "
+                + running.formatted(commandLine);
+    }
+}

@@ -1,0 +1,48 @@
+package io.skep.cli.machine.command;
+
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A path here or on a machine.
+ *
+ * @param machine empty where it is here
+ * @param user to log in as; empty for the machine's own
+ */
+record RemotePath(Optional<SshArguments> machine, String user, String path) {
+
+    /** From {@code [[user@]machine:]path}. */
+    static RemotePath of(MachineInvocation call, String typed) {
+        int colon = typed.indexOf(':');
+        if (colon < 0) {
+            return new RemotePath(Optional.empty(), "", typed);
+        }
+        String host = typed.substring(0, colon);
+        String path = typed.substring(colon + 1);
+        int at = host.indexOf('@');
+        String name = host.substring(at + 1);
+        if (name.equals("localhost")) {
+            return new RemotePath(Optional.empty(), "", path);
+        }
+        MachineConfig machine;
+        try {
+            machine = call.machine(name);
+        } catch (MachineError error) {
+            throw MachineError.failed("Error loading host: " + error.getMessage());
+        }
+        return new RemotePath(Optional.of(SshArguments.of(call, machine)), at < 0 ? "" : host.substring(0, at), path);
+    }
+
+    /** What ssh has to know of it. */
+    List<String> options() {
+        return SshArguments.options(machine.stream().toList());
+    }
+
+    /** As scp and rsync take it. */
+    String text() {
+        return machine.map(each -> each.destination(user) + ":" + path).orElse(path);
+    }
+}

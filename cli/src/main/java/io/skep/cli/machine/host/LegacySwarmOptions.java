@@ -1,0 +1,76 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.cli.machine.store.MachineError;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A machine's part in a legacy Swarm, as {@code create --swarm} asks for it. */
+public final class LegacySwarmOptions {
+    private static final String OPTIONS = "HostOptions";
+    private static final String SWARM = "SwarmOptions";
+    private static final List<String> STRATEGIES = List.of("spread", "binpack", "random");
+
+    private LegacySwarmOptions() {}
+
+    /** What must hold before a machine is made that is to be in one; fails with {@link MachineError#notCreated}. */
+    public static void check(MachineConfig machine) {
+        if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
+            return;
+        }
+        if (machine.text(OPTIONS, SWARM, "Discovery").isEmpty()) {
+            throw MachineError.notCreated("Error with pre-create check: \"--swarm needs --swarm-discovery, such as"
+                    + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
+        }
+        String strategy = machine.text(OPTIONS, SWARM, "Strategy");
+        if (!STRATEGIES.contains(strategy)) {
+            throw MachineError.notCreated("Error with pre-create check: \"there is no --swarm-strategy " + strategy
+                    + ", but " + String.join(", ", STRATEGIES) + "\"");
+        }
+    }
+
+    /** The block {@code legacy_swarm} of the machine's topology; empty where the machine is in none. */
+    static Map<String, @Nullable Object> block(MachineConfig machine, MachineAccess access) {
+        Map<String, @Nullable Object> block = new LinkedHashMap<>();
+        if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
+            return block;
+        }
+        boolean manager = machine.truth(OPTIONS, SWARM, "Master");
+        block.put("role", manager ? "manager" : "agent");
+        block.put("agent", !manager || machine.truth(OPTIONS, SWARM, "Agent"));
+        block.put("discovery", machine.text(OPTIONS, SWARM, "Discovery"));
+        block.put("strategy", machine.text(OPTIONS, SWARM, "Strategy"));
+        block.put("image", machine.text(OPTIONS, SWARM, "Image"));
+        block.put("listen", machine.text(OPTIONS, SWARM, "Host"));
+        block.put("options", undashed(machine.list(OPTIONS, SWARM, "ArbitraryFlags")));
+        block.put("join_options", undashed(machine.list(OPTIONS, SWARM, "ArbitraryJoinFlags")));
+        block.put("experimental", machine.truth(OPTIONS, SWARM, "IsExperimental"));
+        block.put("engine_port", access.engine());
+        return block;
+    }
+
+    private static List<String> undashed(List<String> options) {
+        return options.stream().map(each -> each.replaceFirst("^--?", "")).toList();
+    }
+
+    /** Its URL; fails where the machine has none. */
+    public static String url(MachineConfig machine, String own) {
+        if (!machine.truth(OPTIONS, SWARM, "Master")) {
+            throw MachineError.failed("\"" + machine.name()
+                    + "\" is not a swarm master. The --swarm flag is intended for use with swarm masters");
+        }
+        return "tcp://" + URI.create(own).getHost() + ":" + port(machine.text(OPTIONS, SWARM, "Host"));
+    }
+
+    /** The URL of an engine with the port of its machine's manager. */
+    public static String beside(String own, String manager) {
+        return own.replaceFirst(":" + port(own) + "$", ":" + port(manager));
+    }
+
+    private static String port(String url) {
+        return url.substring(url.lastIndexOf(':') + 1);
+    }
+}

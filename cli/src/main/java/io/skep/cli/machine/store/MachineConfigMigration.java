@@ -1,0 +1,52 @@
+package io.skep.cli.machine.store;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a {@code config.json} as it was written by any tool, in any place, for one of this store. */
+final class MachineConfigMigration {
+    private MachineConfigMigration() {}
+
+    /**
+     * The document, whose paths lead into this store, also where its folder was copied from elsewhere. One of another version than 3 is
+     * refused.
+     */
+    static Map<String, @Nullable Object> latest(Map<String, @Nullable Object> document, Path file, MachineStore store) {
+        int version = document.get("ConfigVersion") instanceof Number number ? number.intValue() : 0;
+        if (version > MachineStore.VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " is of config version " + version
+                    + ", and this version reads up to " + MachineStore.VERSION + ". Please use a newer version.");
+        }
+        if (version < MachineStore.VERSION) {
+            throw MachineError.failed("Error loading host: " + file + " is of config version " + version
+                    + ". Please run any command of docker-machine 0.16 on it once: that brings it to version "
+                    + MachineStore.VERSION + ".");
+        }
+        Object written = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
+        String here = store.root().toString();
+        if (!(written instanceof String there) || there.isEmpty() || there.equals(here)) {
+            return document;
+        }
+        return rebased(document, there, here);
+    }
+
+    private static Map<String, @Nullable Object> rebased(Map<?, ?> map, String there, String here) {
+        Map<String, @Nullable Object> moved = new LinkedHashMap<>();
+        map.forEach((name, value) -> moved.put(String.valueOf(name), rebasedValue(value, there, here)));
+        return moved;
+    }
+
+    private static @Nullable Object rebasedValue(@Nullable Object value, String there, String here) {
+        return switch (value) {
+            case Map<?, ?> map -> rebased(map, there, here);
+            case List<?> list ->
+                list.stream().map(each -> rebasedValue(each, there, here)).toList();
+            case String path
+            when path.equals(there) || path.startsWith(there + "/") -> here + path.substring(there.length());
+            case null, default -> value;
+        };
+    }
+}

@@ -1,0 +1,106 @@
+package io.skep.cli.simulation;
+
+import io.skep.plans.apply.Pace;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.fake.FakeSwarm;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/**
+ * Faults of one host, each with its rate, decided by a seed: the same acts in the same order meet the same faults.
+ *
+ * <p>{@code conflict}: somebody else changes a service, network or node at the same time. {@code leader}: the managers choose
+ * another leader. {@code fail}: an act fails and was not done. {@code lose}: it was done and the answer is lost. {@code late}: it is done
+ * a minute later. {@code cut}: the connection breaks before the act. {@code disk}: from now on the disk is full, until the
+ * next reboot. {@code reboot}: the host is away for half a minute, unless that would
+ * cost its swarm the majority. {@code gone}: the host is destroyed, with the same proviso. {@code skew}: a clock that was right is from now on
+ * ahead or behind, by seconds, minutes or hours.
+ */
+final class HostFaults implements Fate {
+
+    private static final Duration LATE = Duration.ofMinutes(1);
+    private static final Duration REBOOT = Duration.ofSeconds(30);
+    private static final List<Duration> SKEWS =
+            List.of(Duration.ofSeconds(10), Duration.ofMinutes(10), Duration.ofHours(2));
+    private static final Set<String> LOOKS = Set.of("look", "dial", "find");
+
+    private final Map<String, Double> rates = new TreeMap<>();
+    private final SplittableRandom random;
+    private final SimulatedFleet world;
+    private final Pace pace;
+
+    /** Reads {@code fail=0.1,seed=7}. */
+    HostFaults(String text, String host, SimulatedFleet world, Pace pace) {
+        for (String part : text.split(",", -1)) {
+            String[] sides = part.split("=", 2);
+            rates.put(sides[0], Double.parseDouble(sides[1]));
+        }
+        this.random =
+                new SplittableRandom(Double.doubleToLongBits(rates.getOrDefault("seed", 0.0)) * 31 + host.hashCode());
+        this.world = world;
+        this.pace = pace;
+    }
+
+    @Override
+    public void before(String place, String act) throws RemoteException, InterruptedException {
+        if (strikes("late")) {
+            pace.pause(LATE);
+        }
+        befall(place);
+        if (strikes("conflict")) {
+            world.touch();
+        }
+        if (strikes("leader")) {
+            world.swarms().forEach(FakeSwarm::changeLeader);
+        }
+        if (strikes("cut")) {
+            throw new RemoteException(place + ": the connection broke (a simulated fault)", true);
+        }
+        if (!LOOKS.contains(act.split(" ", 2)[0]) && strikes("fail")) {
+            throw new RemoteException(place + ": " + act + " failed (a simulated fault)", false);
+        }
+    }
+
+    /** Nothing else happens to the world between asking and doing: two managers must not each be spared by the other. */
+    private void befall(String place) {
+        synchronized (world) {
+            if (strikes("disk") && world.has(place)) {
+                world.fillDisk(place, true);
+            }
+            if (strikes("reboot") && world.spares(place)) {
+                world.fillDisk(place, false);
+                world.reboot(place, REBOOT);
+            }
+            if (strikes("gone") && world.spares(place)) {
+                world.vanish(place);
+            }
+            if (strikes("skew")
+                    && world.has(place)
+                    && world.engine(place).skew().isZero()) {
+                world.skew(place, someSkew());
+            }
+        }
+    }
+
+    @Override
+    public void after(String place, String act) throws RemoteException {
+        if (strikes("lose")) {
+            throw new RemoteException(place + ": the answer was lost (a simulated fault)", true);
+        }
+    }
+
+    private synchronized Duration someSkew() {
+        Duration skew = SKEWS.get(random.nextInt(SKEWS.size()));
+        return random.nextBoolean() ? skew : skew.negated();
+    }
+
+    private synchronized boolean strikes(String fault) {
+        double rate = rates.getOrDefault(fault, 0.0);
+        return rate > 0 && random.nextDouble() < rate;
+    }
+}

@@ -1,0 +1,25 @@
+package io.skep.cli.simulation;
+
+import io.skep.cli.connection.HostConnections;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.ReadOnlyConnection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+
+/** The connections of one run into a world that outlives it. */
+public record SimulatedConnections(SimulatedFleet world) implements HostConnections {
+
+    @Override
+    public ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return world.look(host, outputs);
+    }
+
+    @Override
+    public Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException {
+        return world.connect(host, outputs);
+    }
+
+    @Override
+    public void close() {}
+}

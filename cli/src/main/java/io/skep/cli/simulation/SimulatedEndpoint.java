@@ -1,0 +1,51 @@
+package io.skep.cli.simulation;
+
+import io.skep.drivers.SshKey;
+import io.skep.drivers.simulated.SimulatedDriver;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Which simulated machine a host's outputs lead to. */
+public final class SimulatedEndpoint {
+
+    private SimulatedEndpoint() {}
+
+    /** Whether they lead into a simulated world. */
+    public static boolean is(Entries outputs) {
+        return Values.textOf(outputs, "host_key")
+                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY))
+                .isPresent();
+    }
+
+    static int number(Address host, Entries outputs) throws RemoteException {
+        return Values.textOf(outputs, "host_key")
+                .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY))
+                .map(key -> Integer.parseInt(key.substring(SimulatedDriver.HOST_KEY.length())))
+                .orElseThrow(() -> new RemoteException(host + " has no address yet", true));
+    }
+
+    /** Fails as an SSH login would, unless the outputs name the private half of the authorized key. */
+    static void authenticate(String name, Entries outputs, String authorizedKey) throws RemoteException {
+        if (authorizedKey.isEmpty()) {
+            return;
+        }
+        Path key = Values.textOf(outputs, "key")
+                .map(Path::of)
+                .orElseThrow(() -> new RemoteException(name + ": permission denied: no SSH key was offered", false));
+        try {
+            if (SshKey.publicKeyOf(key).filter(authorizedKey::startsWith).isEmpty()) {
+                throw new RemoteException(name + ": permission denied: SSH key " + key + " is not authorized", false);
+            }
+        } catch (IOException unreadable) {
+            throw new RemoteException(name + ": cannot read SSH key " + key + ": " + unreadable, false);
+        }
+    }
+
+    static String name(Address host, Entries outputs) {
+        return Values.textOf(outputs, "name").orElse(host.name());
+    }
+}

@@ -1,0 +1,55 @@
+package io.skep.cli.terminal;
+
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The writer that commands print to. It escapes control characters, so text from topologies, hosts and servers is harmless wherever it is
+ * printed. Only colors pass, and only if the output is colored.
+ */
+public final class EscapingWriter extends PrintWriter {
+
+    private final PrintWriter target;
+
+    /** Wraps a writer. {@code colored} is asked only when a color code is written. */
+    public EscapingWriter(PrintWriter target, BooleanSupplier colored) {
+        super(new Filter(target, colored), true);
+        this.target = target;
+    }
+
+    /** Returns the writer below the escaping, for skep's own cursor movements and for data that must stay exact. */
+    public static PrintWriter unescaped(PrintWriter writer) {
+        return writer instanceof EscapingWriter escaping ? escaping.target : writer;
+    }
+
+    @Override
+    public boolean checkError() {
+        return target.checkError();
+    }
+
+    private static final class Filter extends Writer {
+        private final PrintWriter target;
+        private final BooleanSupplier colored;
+
+        Filter(PrintWriter target, BooleanSupplier colored) {
+            this.target = target;
+            this.colored = colored;
+        }
+
+        @Override
+        public void write(char[] characters, int offset, int length) {
+            target.write(ControlCharacters.escape(new String(characters, offset, length), colored));
+        }
+
+        @Override
+        public void flush() {
+            target.flush();
+        }
+
+        @Override
+        public void close() {
+            target.close();
+        }
+    }
+}

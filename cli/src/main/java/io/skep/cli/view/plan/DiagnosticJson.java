@@ -1,0 +1,28 @@
+package io.skep.cli.view.plan;
+
+import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.hcl.diagnostic.Sources;
+import java.util.List;
+
+/** All diagnostics as one JSON document in the shape of {@code terraform validate -json}. */
+public final class DiagnosticJson {
+    private DiagnosticJson() {}
+
+    public static String document(List<Diagnostic> diagnostics, Sources sources) {
+        long errors = diagnostics.stream()
+                .filter(each -> each.severity() == Severity.ERROR)
+                .count();
+        return JsonWriter.text(JsonWriter.object()
+                .with("format_version", "1.0")
+                .with("valid", errors == 0)
+                .with("error_count", errors)
+                .with("warning_count", diagnostics.size() - errors)
+                .with(
+                        "diagnostics",
+                        diagnostics.stream()
+                                .map(each -> JsonFragments.diagnostic(each, sources))
+                                .toList()));
+    }
+}

@@ -1,0 +1,18 @@
+package io.skep.cli.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SshConfigDirectoryTest {
+    @Test
+    void createsTheDirectoryInAFreshCheckout(@TempDir Path checkout) {
+        Path file = checkout.resolve(".skep/ssh_config");
+
+        SshConfig.put(file, "Host web");
+
+        assertThat(file).hasContent("Host web");
+    }
+}

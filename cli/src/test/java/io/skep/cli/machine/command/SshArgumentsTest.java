@@ -1,0 +1,114 @@
+package io.skep.cli.machine.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.machine.Desk;
+import io.skep.cli.machine.DockerMachine;
+import io.skep.cli.machine.args.MachineInvocation;
+import io.skep.cli.machine.args.MachineUsageException;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How ssh, scp, rsync and sshfs are told which machine is which. */
+class SshArgumentsTest {
+    @TempDir
+    private Path store;
+
+    @Test
+    void a_machine_that_has_another_address_since_is_known_by_its_key() throws Exception {
+        Path known = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
+
+        assertThat(SshArguments.options(List.of(words("web", "10.0.0.2"))))
+                .contains("Port=22", "StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + known + "\"");
+        assertThat(Files.readString(known)).isEqualTo("10.0.0.2 ssh-ed25519 AAAA\n");
+    }
+
+    @Test
+    void between_two_machines_the_keys_of_both_count() throws Exception {
+        Path web = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
+        Path other = known("other", "10.0.0.2 ssh-ed25519 BBBB\n");
+        List<SshArguments> both = List.of(words("web", "10.0.0.1"), words("other", "10.0.0.2"));
+        assertThat(SshArguments.options(both))
+                .contains("StrictHostKeyChecking=yes", "UserKnownHostsFile=\"" + web + "\" \"" + other + "\"");
+
+        Files.delete(other);
+        assertThat(SshArguments.options(both))
+                .as("what is learned belongs to the other")
+                .contains("StrictHostKeyChecking=accept-new", "UserKnownHostsFile=\"" + other + "\" \"" + web + "\"");
+    }
+
+    @Test
+    void scp_takes_folders_and_rsync_what_differs() throws Exception {
+        String way = way("web");
+        MachineInvocation whole = call(new MachineScpCommand(), "-r", "-q");
+        assertThat(String.join(" ", MachineScpCommand.whole(whole, path("web:/srv"), path("here"))))
+                .isEqualTo("scp -3 -r -q " + way + " root@10.0.0.1:/srv here");
+
+        MachineInvocation delta = call(new MachineScpCommand(), "-d", "-r");
+        assertThat(MachineScpCommand.delta(delta, path("here"), path("ann@web:/srv")))
+                .as("rsync takes the outer quotes off")
+                .containsExactly(
+                        "rsync",
+                        "--progress",
+                        "-e",
+                        "ssh " + way.replaceAll("(\\S+=\"[^\"]+\")", "'$1'"),
+                        "-r",
+                        "here",
+                        "ann@10.0.0.1:/srv");
+    }
+
+    @Test
+    void sshfs_is_told_the_same() throws Exception {
+        String way = way("web");
+        assertThat(String.join(" ", MachineMountCommand.mounting(path("web:/srv"), "/mnt")))
+                .isEqualTo("sshfs " + way + " root@10.0.0.1:/srv /mnt");
+    }
+
+    /** Records a machine, and gives what every program must be told of it. */
+    private String way(String name) throws IOException, MachineUsageException {
+        call(new MachineSshCommand()).store().save(machine(name, "10.0.0.1"));
+        return "-F /dev/null -o LogLevel=ERROR -o PasswordAuthentication=no -o Port=22 -o IdentityFile=\"/keys/" + name
+                + "\" -o IdentitiesOnly=yes -o StrictHostKeyChecking=yes -o UserKnownHostsFile=\""
+                + known(name, "10.0.0.1 ssh-ed25519 AAAA\n") + "\"";
+    }
+
+    private RemotePath path(String typed) throws MachineUsageException {
+        return RemotePath.of(call(new MachineSshCommand()), typed);
+    }
+
+    private Path known(String name, String keys) throws IOException {
+        Path folder = Files.createDirectories(store.resolve("machines").resolve(name));
+        return Files.writeString(folder.resolve("known_hosts"), keys);
+    }
+
+    private SshArguments words(String name, String address) throws MachineUsageException {
+        return SshArguments.of(call(new MachineSshCommand()), machine(name, address));
+    }
+
+    private MachineInvocation call(MachineCommand command, String... words) throws MachineUsageException {
+        CommandContext around = new Desk(store).around();
+        ParsedArguments globals = ParsedArguments.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
+        ParsedArguments typed = ParsedArguments.of(command.flags(), List.of(words), around.environment(), true);
+        return new MachineInvocation("", globals, command, typed, List.of(), around, Optional.empty());
+    }
+
+    private static MachineConfig machine(String name, String address) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("IPAddress", address);
+        fields.put("SSHUser", "root");
+        fields.put("SSHPort", 22);
+        fields.put("SSHKeyPath", "/keys/" + name);
+        return MachineConfig.of(name, "generic", fields, new LinkedHashMap<>());
+    }
+}

@@ -1,0 +1,189 @@
+package io.skep.cli.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.cli.simulated.DisruptionWatch;
+import io.skep.cli.simulated.Operation;
+import io.skep.cli.simulated.Shape;
+import io.skep.cli.simulated.promises.Promise;
+import io.skep.cli.simulation.Trial.Ending;
+import io.skep.drivers.HostTag;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.EngineJson;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What watches over the random runs is able to see: each promise is broken by hand here, and is found broken. */
+class BrokenPromisesTest {
+
+    private static final Operation APPLY =
+            Operation.apply(Shape.of("alpha=manager bravo=manager charlie=manager delta=worker :version=28.5"));
+
+    private final Trial trial = new Trial("broken");
+    private final List<Promise> promises = Promise.all();
+    private Ending well;
+
+    @BeforeEach
+    void a_swarm_in_which_all_are_kept() throws InterruptedException {
+        well = trial.perform(APPLY).asGoal();
+        assertThat(broken(well)).isEmpty();
+    }
+
+    @AfterEach
+    void close() {
+        trial.close();
+    }
+
+    private List<String> broken(Ending ending) throws InterruptedException {
+        List<String> names = new ArrayList<>();
+        for (Promise promise : promises) {
+            promise.broken(trial, ending).ifPresent(_ -> names.add(promise.name()));
+        }
+        return names;
+    }
+
+    private Ending ended(Optional<State> before, Optional<Plan> plan, List<String> begun, Duration took) {
+        return new Ending(
+                APPLY, well.shape(), before, plan, List.of(), well.outcome(), Optional.empty(), begun, took, false);
+    }
+
+    @Test
+    void an_apply_that_fails_after_a_drain_in_a_calm_world() throws InterruptedException {
+        Ending failed = new Ending(
+                APPLY,
+                well.shape(),
+                well.before(),
+                well.plan(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("node.delta/2-MakeWay"),
+                Duration.ZERO,
+                false);
+        assertThat(broken(failed)).contains("RefusedEarly");
+    }
+
+    @Test
+    void a_state_that_went_back() throws InterruptedException {
+        State now = trial.store().load().orElseThrow();
+        State later = new State(now.lineage(), now.serial() + 1, now.topology(), now.resources(), now.outputs());
+
+        assertThat(broken(ended(Optional.of(later), well.plan(), List.of(), Duration.ZERO)))
+                .containsExactly("StateWhole", "OneActor");
+    }
+
+    @Test
+    void a_machine_of_ours_without_a_record() throws Exception {
+        HostTag lost = new HostTag(Trial.OURS, Address.of("host", "lost"), "lost");
+        trial.world().machines().make(lost, "debian-12", "", Duration.ZERO, "");
+
+        assertThat(broken(well)).contains("NothingLeaks");
+    }
+
+    @Test
+    void a_foreign_machine_that_is_gone() throws InterruptedException {
+        trial.world().vanish(Trial.FOREIGN);
+
+        assertThat(broken(well)).containsExactly("ForeignUntouched");
+    }
+
+    @Test
+    void managers_without_a_majority_and_a_goal_that_is_missed() throws InterruptedException {
+        trial.world().vanish("alpha");
+        trial.world().vanish("bravo");
+
+        assertThat(broken(trial.perform(APPLY).asGoal())).contains("QuorumHeld", "GoalReached");
+    }
+
+    @Test
+    void something_left_to_do() throws InterruptedException {
+        trial.world().vanish("delta");
+
+        assertThat(broken(well)).contains("NothingMoreToDo");
+    }
+
+    @Test
+    void a_key_that_was_told() throws InterruptedException {
+        trial.said().add("unlock it with SWMKEY-1-abc");
+
+        assertThat(broken(well)).containsExactly("SecretsUnseen");
+    }
+
+    @Test
+    void a_step_that_nobody_planned() throws InterruptedException {
+        assertThat(broken(ended(well.before(), well.plan(), List.of("host.other/1-RemoveHost"), Duration.ZERO)))
+                .containsExactly("OnlyPlannedSteps");
+    }
+
+    @Test
+    void a_second_apply_that_gets_past_the_lock() throws InterruptedException {
+        String more = APPLY.what() + " echo=worker";
+        trial.perform(new Operation("save", more, 0, ""));
+        trial.store().breakLocks();
+
+        assertThat(broken(trial.perform(Operation.apply(Shape.of(more))))).contains("OneActor");
+        assertThat(trial.misdeeds().getFirst()).contains("a second apply began");
+    }
+
+    @Test
+    void the_removal_of_what_is_wanted() throws InterruptedException {
+        Plan plan = well.plan().orElseThrow();
+        Change removal = new Change.Delete(plan.wanted().firstKey(), Entries.NONE, "");
+        Plan wrong = new Plan(
+                plan.topology(),
+                "",
+                plan.lineage(),
+                plan.serial(),
+                plan.wanted(),
+                List.of(),
+                List.of(removal),
+                List.of(),
+                new TreeMap<>(),
+                plan.outputs(),
+                plan.sources(),
+                plan.variables(),
+                List.of());
+
+        assertThat(broken(ended(well.before(), Optional.of(wrong), List.of(), Duration.ZERO)))
+                .containsExactly("DestroyAsked");
+    }
+
+    @Test
+    void a_node_that_no_engine_is() throws InterruptedException {
+        trial.world()
+                .swarms()
+                .forEach(swarm -> swarm.makeByHand("nodes", EngineJson.object().put("Role", "worker")));
+
+        assertThat(broken(well)).contains("NodesUnique");
+    }
+
+    @Test
+    void more_nodes_out_of_service_than_the_batch() throws InterruptedException {
+        Shape shape = Shape.of(APPLY.what() + " echo=worker foxtrot=worker");
+        trial.perform(Operation.apply(shape));
+        DisruptionWatch watch = new DisruptionWatch(trial.world());
+        watch.begin(Optional.of(shape));
+
+        trial.perform(new Operation("drain", "echo", 0, ""));
+        assertThat(watch.check()).isEmpty();
+        trial.perform(new Operation("drain", "foxtrot", 0, ""));
+
+        assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
+    }
+
+    @Test
+    void a_run_of_a_whole_day() throws InterruptedException {
+        assertThat(broken(ended(well.before(), well.plan(), List.of(), Duration.ofDays(1))))
+                .containsExactly("EndsInTime");
+    }
+}

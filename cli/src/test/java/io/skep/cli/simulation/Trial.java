@@ -1,0 +1,483 @@
+package io.skep.cli.simulation;
+
+import io.skep.cli.components.Components;
+import io.skep.cli.simulated.DisruptionWatch;
+import io.skep.cli.simulated.KeyKeeper;
+import io.skep.cli.simulated.Life;
+import io.skep.cli.simulated.MemoryStore;
+import io.skep.cli.simulated.Operation;
+import io.skep.cli.simulated.OperatorCommands;
+import io.skep.cli.simulated.Rival;
+import io.skep.cli.simulated.Shape;
+import io.skep.cli.simulated.SimulatedWorld;
+import io.skep.cli.simulated.TrialPreflight;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.simulated.SimulatedMachine;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.apply.ApplyOperation;
+import io.skep.plans.core.apply.ApplyResult;
+import io.skep.plans.core.apply.Preflight;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.load.TopologyReader;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.model.CredentialStore;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlanOperation;
+import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.plan.PlanResult;
+import io.skep.plans.core.runtime.Event;
+import io.skep.plans.core.runtime.OperationContext;
+import io.skep.plans.core.runtime.StopSignal;
+import io.skep.plans.core.state.State;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.simulated.Fate;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.fake.FakeSwarm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * One simulated world, one state, and one process after the other that plans and applies: in one thread, with time that
+ * passes only where somebody waits. Watches what happens while it happens.
+ */
+public final class Trial implements AutoCloseable {
+
+    public static final String LINEAGE = "3f0c6f3e-0000-4000-8000-00000000ca75";
+    public static final Ownership OURS = new Ownership(Shape.TOPOLOGY, LINEAGE);
+    public static final String FOREIGN = "zulu";
+
+    private static final Components ROOMS = Components.real();
+    private static final ResourceTypes TYPES = ROOMS.types();
+    private static final StoredJson FORM = new StoredJson(new SecretDigest(LINEAGE), TYPES);
+    private static final Path FOLDER = Path.of("/simulated");
+    /** On this machine's disk: certificates are files there. */
+    private static final Path DISK = Path.of(System.getProperty("java.io.tmpdir"));
+
+    private static final Shape NOTHING = Shape.of("");
+
+    private static final int REMEMBERED = 2_000;
+
+    /** Trials want the same topologies again and again. */
+    private static final Map<Shape, Topology> TOPOLOGIES = new ConcurrentHashMap<>();
+
+    private final FakePace pace = new FakePace();
+    private final MemoryStore store = new MemoryStore(FORM);
+    private final Path ownFolder;
+    private final SimulatedWorld world;
+    private final KeyKeeper keeper;
+    private final DisruptionWatch disruptions;
+    private final Rival rival = new Rival();
+    private final List<String> said = new ArrayList<>();
+    private final List<String> misdeeds = new ArrayList<>();
+    private Life life = Life.whole();
+    private boolean running;
+    private boolean killed;
+    private Fate faults = Fate.KIND;
+    private int writes;
+    private boolean calm = true;
+    private StopSignal stop = new StopSignal();
+    private String stopAt = "";
+
+    /** @param name a name no other trial bears that goes on at the same time */
+    public Trial(String name) {
+        this.ownFolder = DISK.resolve("skep-trial-" + ProcessHandle.current().pid() + "-" + name);
+        this.world = SimulatedWorld.inMemory(ownFolder, pace, new Watched());
+        this.keeper = new KeyKeeper(world);
+        this.disruptions = new DisruptionWatch(world);
+        HostTag foreign = new HostTag(new Ownership(Shape.TOPOLOGY, "foreign"), Address.of("host", FOREIGN), FOREIGN);
+        try {
+            world.machines().make(foreign, "debian-12", "", Duration.ZERO, "");
+        } catch (RemoteException | InterruptedException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** How one process ended. */
+    public record Ending(
+            Operation operation,
+            Optional<Shape> shape,
+            Optional<State> before,
+            Optional<Plan> plan,
+            List<String> refusal,
+            Optional<ApplyResult> outcome,
+            Optional<Throwable> failure,
+            List<String> begun,
+            Duration took,
+            boolean goal) {
+
+        /** The same, where the goal must have been reached. */
+        public Ending asGoal() {
+            return new Ending(operation, shape, before, plan, refusal, outcome, failure, begun, took, true);
+        }
+
+        /** Whether all that was wanted is so. */
+        public boolean complete() {
+            return outcome.filter(ApplyResult::complete).isPresent();
+        }
+    }
+
+    public SimulatedWorld world() {
+        return world;
+    }
+
+    public MemoryStore store() {
+        return store;
+    }
+
+    /** Machines of our topology and lineage. */
+    public List<SimulatedMachine> machines() {
+        return world.machines().all().stream()
+                .filter(machine -> machine.tag().owner().equals(OURS))
+                .toList();
+    }
+
+    public Collection<SimulatedMachine> allMachines() {
+        return world.machines().all();
+    }
+
+    /** Everything skep ever told people. */
+    public List<String> said() {
+        return said;
+    }
+
+    /** What was seen to go wrong while it happened. */
+    public List<String> misdeeds() {
+        return misdeeds;
+    }
+
+    /** Whether the newest process was killed. */
+    public boolean killed() {
+        return killed;
+    }
+
+    /** A number that grows with every act that may change something on a host or in a swarm. */
+    public int writes() {
+        return writes + world.swarms().stream().mapToInt(FakeSwarm::changes).sum();
+    }
+
+    /** The network that somebody else made in each swarm that is not over, by the swarm. */
+    public SortedMap<String, List<String>> foreignNetworks() {
+        TreeMap<String, List<String>> found = new TreeMap<>();
+        for (FakeSwarm swarm : world.swarms()) {
+            if (!swarm.over() && swarm.holds()) {
+                found.put(
+                        swarm.id(),
+                        swarm.objects("networks").stream()
+                                .filter(network ->
+                                        network.path("Name").asString("").equals("theirs"))
+                                .map(network -> network.path("Id").asString("") + network.path("Labels"))
+                                .toList());
+            }
+        }
+        return found;
+    }
+
+    /** Does one operation and says how it ended. */
+    public Ending perform(Operation operation) throws InterruptedException {
+        switch (operation.verb()) {
+            case "apply" -> {
+                return process(operation, Shape.of(operation.what()), PlanOptions.USUAL);
+            }
+            case "destroy" -> {
+                return process(operation, NOTHING, PlanOptions.DESTROY);
+            }
+            case "drain", "activate", "rebalance" -> {
+                return process(
+                        operation,
+                        Optional.empty(),
+                        (setting, _) -> new Planned(Optional.of(OperatorCommands.plan(setting, operation)), List.of()));
+            }
+            case "saved" -> {
+                return process(operation, Optional.empty(), (_, _) -> new Planned(rival.takes(), List.of()));
+            }
+            case "save" ->
+                rival.saves(new PlanOperation(setting())
+                        .tell(remembered(Shape.of(operation.what())), PlanOptions.USUAL)
+                        .plan());
+            case "leader" -> world.swarms().forEach(FakeSwarm::changeLeader);
+            default -> disturb(operation.verb(), operation.what());
+        }
+        return new Ending(
+                operation,
+                Optional.empty(),
+                store.load(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Duration.ZERO,
+                false);
+    }
+
+    /** The world does something to a host, where that is no disaster. */
+    private void disturb(String verb, String host) {
+        calm = false;
+        if (!world.spares(host)) {
+            return;
+        }
+        switch (verb) {
+            case "vanish" -> world.vanish(host);
+            case "reboot" -> world.reboot(host, Duration.ofMinutes(1));
+            case "cut" -> world.cut(host, Duration.ofMinutes(1));
+            case "crash" -> world.stopEngine(host);
+            case "flush" -> world.flushFirewall(host);
+            case "disk" -> world.fillDisk(host, true);
+            default -> throw new IllegalArgumentException("nothing is called " + verb);
+        }
+    }
+
+    /** What a process plans to do, or why it does not. */
+    private interface Intending {
+        Planned of(OperationContext setting, Operation operation) throws InterruptedException, RemoteException;
+    }
+
+    private record Planned(Optional<Plan> plan, List<String> refusal) {}
+
+    private Ending process(Operation operation, Shape shape, PlanOptions options) throws InterruptedException {
+        return process(operation, Optional.of(shape), (setting, _) -> {
+            PlanResult planning = new PlanOperation(setting).tell(remembered(shape), options);
+            return new Planned(
+                    planning.plan(),
+                    planning.diagnostics().list().stream()
+                            .map(each -> each.summary() + ": " + each.detail() + " "
+                                    + each.hint().orElse(""))
+                            .toList());
+        });
+    }
+
+    private Ending process(Operation operation, Optional<Shape> shape, Intending intending)
+            throws InterruptedException {
+        life = operation.kill() != 0 ? Life.until(operation.kill()) : Life.whole();
+        faults = operation.faults().isEmpty() ? Fate.KIND : new HostFaults(operation.faults(), "", world, pace);
+        store.enter(life);
+        stop = new StopSignal();
+        calm &= operation.kill() == 0 && operation.faults().isEmpty();
+        disruptions.begin(shape);
+        running = true;
+        Optional<State> before = store.load();
+        Instant start = pace.now();
+        Optional<Plan> plan = Optional.empty();
+        List<String> refusal = List.of();
+        Optional<ApplyResult> outcome = Optional.empty();
+        Optional<Throwable> failure = Optional.empty();
+        try {
+            OperationContext setting = setting();
+            Planned planned = intending.of(setting, operation);
+            plan = planned.plan();
+            keeper.reads(planned.refusal());
+            if (plan.isPresent()) {
+                outcome = Optional.of(new ApplyOperation(setting, stop, preflight(operation)).tell(plan.get()));
+            } else {
+                refusal = planned.refusal();
+            }
+        } catch (RuntimeException | RemoteException | Life.Killed ended) {
+            failure = Optional.of(ended);
+        }
+        if (life.over()) {
+            // Whatever it came to after its death.
+            failure = Optional.of(new Life.Killed());
+        }
+        killed = life.over();
+        outcome.ifPresent(ended ->
+                keeper.reads(ended.failed().stream().map(ApplyResult.Failure::error).toList()));
+        failure.ifPresent(ended -> said.add(String.valueOf(ended.getMessage())));
+        running = false;
+        faults = Fate.KIND;
+        List<String> begun = List.copyOf(begunSteps);
+        begunSteps.clear();
+        life = Life.whole();
+        store.enter(life);
+        theirs();
+        return new Ending(
+                operation,
+                shape,
+                before,
+                plan,
+                refusal,
+                outcome,
+                failure,
+                begun,
+                Duration.between(start, pace.now()),
+                false);
+    }
+
+    private final List<String> begunSteps = new ArrayList<>();
+
+    /** Somebody else makes a network in every swarm. */
+    private void theirs() {
+        foreignNetworks().forEach((id, networks) -> {
+            if (networks.isEmpty() && seenSwarms.add(id)) {
+                world.swarms().stream()
+                        .filter(swarm -> swarm.id().equals(id))
+                        .forEach(swarm ->
+                                swarm.makeByHand("networks", EngineJson.object().put("Name", "theirs")));
+            }
+        });
+    }
+
+    private final Set<String> seenSwarms = new TreeSet<>();
+
+    /** The swarms that somebody else made a network in. */
+    public Set<String> seenSwarms() {
+        return seenSwarms;
+    }
+
+    private static Topology remembered(Shape shape) {
+        if (TOPOLOGIES.size() > REMEMBERED) {
+            TOPOLOGIES.clear();
+        }
+        return TOPOLOGIES.computeIfAbsent(shape, Trial::topology);
+    }
+
+    /** The topology of a shape, complete. */
+    static Topology topology(Shape shape) {
+        Diagnostics problems = new Diagnostics();
+        Optional<Topology> topology = new TopologyReader(ROOMS.blocks(), Map.of(), problems)
+                .read(FOLDER, Map.of("main.hcl", shape.hcl()), Map.of(), List.of());
+        if (problems.hasErrors()) {
+            throw new IllegalArgumentException(shape.hcl() + problems.list());
+        }
+        return ROOMS.completed(topology.orElseThrow());
+    }
+
+    /** The checks of {@code skep apply}. Those of hosts use threads, so they run only where no seeded fault depends on the order of requests. */
+    private Preflight preflight(Operation operation) {
+        return operation.verb().equals("apply") || operation.verb().equals("destroy")
+                ? new TrialPreflight(calm, pace)
+                : Preflight.NONE;
+    }
+
+    /** Whether no fault, kill or disturbance has happened yet. */
+    public boolean calm() {
+        return calm;
+    }
+
+    /** The user asks to stop when a step of this type begins; empty for never. */
+    public void stopAt(String step) {
+        stopAt = step;
+    }
+
+    public OperationContext setting() {
+        return new OperationContext(
+                FOLDER,
+                ownFolder,
+                TYPES,
+                ROOMS.rules(),
+                store,
+                world,
+                CredentialStore.NONE,
+                keeper::variable,
+                (_, _) -> Optional.empty(),
+                this::hear,
+                pace,
+                () -> LINEAGE,
+                1,
+                Duration.ZERO);
+    }
+
+    private void hear(Event event) {
+        switch (event) {
+            case Event.StepStarted(String id, var step) -> {
+                begunSteps.add(id);
+                if (!stopAt.isEmpty() && id.endsWith(stopAt)) {
+                    stop.ask();
+                }
+                said.add(step.title());
+            }
+            case Event.StepLine(var _, var _, String line) -> said.add(line);
+            case Event.StepFailed(var _, var _, String error, var _) -> said.add(error);
+            case Event.LookStarted _, Event.LookEnded _, Event.StepDone _, Event.Settled _, Event.Stopping _ -> {}
+        }
+    }
+
+    @Override
+    public void close() {
+        world.close();
+        if (!Files.isDirectory(ownFolder)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(ownFolder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** The fate of every act: the process may die around it, faults strike, and what must never happen is noticed. */
+    private final class Watched implements Fate {
+
+        @Override
+        public void before(String place, String act) throws RemoteException, InterruptedException {
+            if (!running) {
+                return;
+            }
+            life.event();
+            faults.before(place, act);
+            if (store.locked() && rival.getsIn(Trial.this::setting)) {
+                misdeeds.add("OneActor: a second apply began before " + act + " on " + place);
+            }
+            String verb = act.split(" ", 2)[0];
+            if (!verb.equals("look") && !verb.equals("find") && !verb.equals("dial")) {
+                writes++;
+                if (!store.locked()) {
+                    misdeeds.add("OneActor: " + act + " on " + place + " without the lock");
+                }
+                restart(place, act);
+            }
+        }
+
+        /** An engine that restarts is away for a moment. */
+        private void restart(String place, String act) {
+            boolean restarts = act.contains("systemctl restart docker") || act.contains("systemctl stop docker");
+            boolean oneOfMany = restarts
+                    && world.has(place)
+                    && Optional.ofNullable(world.engine(place).swarm())
+                            .filter(swarm -> KeyKeeper.managers(swarm) > 1)
+                            .isPresent();
+            if (oneOfMany && !world.spares(place)) {
+                misdeeds.add(
+                        "QuorumHeld: the engine of " + place + " was restarted, and without it there is no majority");
+            }
+        }
+
+        @Override
+        public void after(String place, String act) throws RemoteException, InterruptedException {
+            if (!running) {
+                return;
+            }
+            for (FakeSwarm swarm : world.swarms()) {
+                if (!swarm.holds() && !keeper.canOpen(swarm)) {
+                    misdeeds.add("QuorumHeld: swarm " + swarm.id() + " has no majority of managers after " + act
+                            + " on " + place);
+                }
+            }
+            disruptions.check().ifPresent(excess -> misdeeds.add("WithinBatch: " + excess));
+            faults.after(place, act);
+            life.event();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.skep.drivers.aws;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What is wrong with settings that fit the schema, as whole sentences. Pure; what is not known yet is passed over. */
+record AwsSettingsValidator(Entries settings, List<String> found) {
+
+    private static final long GIB = 1L << 30;
+
+    AwsSettingsValidator(Entries settings) {
+        this(settings, new ArrayList<>());
+    }
+
+    List<String> all() {
+        whoMayLogIn();
+        ranges();
+        place();
+        disks();
+        jump();
+        if (given("image_owner") && text("image").startsWith("ami-")) {
+            found.add("image_owner is for a pattern of names; " + text("image") + " is one image by itself.");
+        }
+        if (given("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
+            found.add("spot_price is for spot instances: write spot = true too.");
+        }
+        Values.textMapOf(settings, "tags").keySet().stream()
+                .filter(tag -> tag.startsWith("aws:") || tag.startsWith("io.skep.") || tag.equals("Name"))
+                .forEach(tag -> found.add("tags: \"" + tag + "\" is not yours to set: Amazon or skep does."));
+        return found;
+    }
+
+    private void whoMayLogIn() {
+        boolean own = !given("security_groups");
+        boolean reachable = Values.boolOf(settings, "public_address").orElse(true);
+        boolean throughHost = !(Values.entriesOf(settings, "jump").get("host") instanceof Value.Nothing);
+        if (own && reachable && !throughHost && !given("ssh_from")) {
+            found.add(
+                    "Nobody could log in, skep neither: write ssh_from = [\"ADDRESS/32\"] with the address from which you reach"
+                            + " the Internet (curl https://checkip.amazonaws.com tells it).");
+        }
+        for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
+            if (!own && given(setting)) {
+                found.add(setting + " has no effect with security_groups: those are used as they are.");
+            }
+        }
+    }
+
+    private void ranges() {
+        for (String setting : List.of("ssh_from", "engine_from")) {
+            for (String range : Values.textsOf(settings, setting)) {
+                if (Cidr.parse(range).isEmpty()) {
+                    found.add(setting + ": \"" + range + "\" is no range of addresses; one looks like \"10.0.0.0/8\".");
+                }
+            }
+        }
+        for (String port : Values.textsOf(settings, "open_ports")) {
+            if (IngressPorts.parse(port).isEmpty()) {
+                found.add("open_ports: \"" + port
+                        + "\" is no port; one looks like \"443\", \"53/udp\" or \"8000-8010\".");
+            }
+        }
+    }
+
+    private void place() {
+        String region = text("region");
+        for (String zone : Values.textsOf(settings, "zones")) {
+            if (zone.length() != 1 && !region.isEmpty() && !zone.startsWith(region)) {
+                found.add(
+                        "zones: \"" + zone + "\" is not in the region " + region + "; write a letter, such as \"a\".");
+            }
+        }
+        if (given("subnet") && (given("zones") || given("vpc"))) {
+            found.add("A subnet settles zone and VPC: write either subnet, or zones and vpc.");
+        }
+        if (text("reached_by").equals("public")
+                && !Values.boolOf(settings, "public_address").orElse(true)) {
+            found.add("reached_by = \"public\" needs a public address.");
+        }
+    }
+
+    private void disks() {
+        for (String setting : List.of("disk_size", "data_size")) {
+            Values.longOf(settings, setting)
+                    .filter(bytes -> bytes < GIB || bytes % GIB != 0)
+                    .ifPresent(bytes -> found.add(setting + " is not a number of whole gibibytes, such as \"20g\"."));
+        }
+        if (given("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
+            found.add("disk_key is given, but disk_encrypted = false.");
+        }
+    }
+
+    private void jump() {
+        if (settings.get("jump") instanceof Entries jump) {
+            boolean host = !(jump.get("host") instanceof Value.Nothing);
+            if (host != jump.get("address") instanceof Value.Nothing) {
+                found.add("jump: write either host, another host of the topology, or address, that of a machine.");
+            }
+        }
+    }
+
+    private boolean given(String setting) {
+        return !(settings.get(setting) instanceof Value.Nothing);
+    }
+
+    private String text(String setting) {
+        return Values.textOf(settings, setting).orElse("");
+    }
+}

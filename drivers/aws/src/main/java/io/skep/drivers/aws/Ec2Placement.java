@@ -1,0 +1,82 @@
+package io.skep.drivers.aws;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Vpc;
+
+/** Where a new host stands. */
+record Ec2Placement(String subnet, String vpc, String zone) {
+
+    /**
+     * Chooses it, the same each time it is asked: the subnet that is named; else the host's zone, or the first that the VPC reaches, and there
+     * the subnet that is Amazon's default or that treats public addresses as the host wants them.
+     */
+    static Ec2Placement choose(Ec2Region cloud, AwsSettings settings, String host) throws RemoteException, InterruptedException {
+        List<Filter> filters = new ArrayList<>();
+        Optional<String> subnet = settings.text("subnet");
+        if (subnet.isPresent()) {
+            filters.add(filter("subnet-id", subnet.get()));
+        } else {
+            Optional<String> vpc = settings.text("vpc");
+            filters.add(filter("vpc-id", vpc.isPresent() ? vpc.get() : defaultVpc(cloud)));
+            if (!settings.zones().isEmpty()) {
+                filters.add(filter("availability-zone", ZoneSpread.zoneOf(host, settings.zones())));
+            }
+        }
+        return cloud
+                .ask(
+                        "DescribeSubnets",
+                        ec2 -> ec2.describeSubnetsPaginator(request -> request.filters(filters)).subnets().stream()
+                                .toList())
+                .stream()
+                .min(Comparator.comparing(Subnet::availabilityZone)
+                        .thenComparing(each -> !each.defaultForAz())
+                        .thenComparing(each -> each.mapPublicIpOnLaunch() != settings.publicAddress())
+                        .thenComparing(Subnet::subnetId))
+                .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
+                .orElseThrow(() ->
+                        new UserError("There is no subnet in " + cloud.region() + " for host " + host + ", with "
+                                + String.join(
+                                        " and ",
+                                        filters.stream()
+                                                .map(each -> each.name() + " "
+                                                        + each.values().getFirst())
+                                                .toList())
+                                + "; write another subnet, or other zones."));
+    }
+
+    /** The addresses inside a VPC. */
+    static List<String> addresses(Ec2Region cloud, String vpc) throws RemoteException, InterruptedException {
+        return cloud
+                .ask(
+                        "DescribeVpcs",
+                        ec2 -> ec2.describeVpcs(request -> request.vpcIds(vpc)).vpcs())
+                .stream()
+                .flatMap(each -> each.cidrBlockAssociationSet().stream())
+                .map(block -> block.cidrBlock())
+                .toList();
+    }
+
+    private static String defaultVpc(Ec2Region cloud) throws RemoteException, InterruptedException {
+        return cloud
+                .ask(
+                        "DescribeVpcs",
+                        ec2 -> ec2.describeVpcs(request -> request.filters(filter("is-default", "true")))
+                                .vpcs())
+                .stream()
+                .map(Vpc::vpcId)
+                .findFirst()
+                .orElseThrow(() -> new UserError("The region " + cloud.region()
+                        + " has no default VPC: write vpc or subnet (aws ec2 create-default-vpc makes one)."));
+    }
+
+    private static Filter filter(String name, String value) {
+        return Filter.builder().name(name).values(value).build();
+    }
+}

@@ -1,0 +1,220 @@
+package io.skep.drivers.aws;
+
+import io.skep.drivers.ForeignHost;
+import io.skep.drivers.HostTag;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.RemoteException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.ResourceType;
+import software.amazon.awssdk.services.ec2.model.SecurityGroup;
+import software.amazon.awssdk.services.ec2.model.TagSpecification;
+
+/**
+ * The security groups that skep makes: one that the hosts of a topology share, in which they reach each other, and one for each host, with what
+ * it lets in from outside.
+ */
+record Ec2SecurityGroups(Ec2Region cloud) {
+
+    private static final int SHORT = 8;
+    private static final String IN_USE = "DependencyViolation";
+
+    /** Makes both groups of a host where they are missing, sets their rules right, and gives their ids. */
+    List<String> ensure(HostTag tag, AwsSettings settings, String vpc) throws RemoteException, InterruptedException {
+        String shared =
+                ensure(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
+        set(shared, IngressRule.ofMembers(shared));
+        Ec2Tags marks = Ec2Tags.of(tag);
+        String own = ensure(
+                vpc, sharedName(tag.owner()) + "-" + nameable(tag.name()), marks, "What a host lets in from outside");
+        boolean inside = settings.texts("ssh_from").isEmpty() && !settings.publicAddress();
+        set(own, IngressRule.ofHost(settings, inside ? Ec2Placement.addresses(cloud, vpc) : List.of(), shared));
+        return List.of(shared, own);
+    }
+
+    /** The group of one host. */
+    Optional<SecurityGroup> of(HostTag tag) throws RemoteException, InterruptedException {
+        return marked(tag.owner()).stream()
+                .filter(group -> marks(group).is(tag))
+                .findFirst();
+    }
+
+    /** What the hosts of a topology share; one for each VPC they were in. */
+    List<SecurityGroup> shared(Ownership owner) throws RemoteException, InterruptedException {
+        return marked(owner).stream()
+                .filter(group -> marks(group).text(Ownership.ADDRESS_LABEL).isEmpty())
+                .toList();
+    }
+
+    /** Removes a group that no instance is in any more; Amazon notices that a few seconds late. */
+    void remove(SecurityGroup group) throws RemoteException, InterruptedException {
+        for (int tries = 1; ; tries++) {
+            try {
+                cloud.ask(
+                        "DeleteSecurityGroup",
+                        ec2 -> ec2.deleteSecurityGroup(request -> request.groupId(group.groupId())));
+                return;
+            } catch (Ec2ApiException refused) {
+                if (refused.notFound()) {
+                    return;
+                }
+                if (!refused.code().equals(IN_USE) || tries >= cloud.patience().triesForNew()) {
+                    throw refused;
+                }
+                cloud.patience().pause();
+            }
+        }
+    }
+
+    /** Removes what the hosts of a topology shared. One that is not gone yet may still let its members in: that one takes it along. */
+    void removeShared(Ownership owner) throws RemoteException, InterruptedException {
+        for (SecurityGroup group : shared(owner)) {
+            // Asked before: one that was in the way may be gone by the time the refusal is here.
+            boolean last = marked(owner).size() == shared(owner).size();
+            try {
+                remove(group);
+            } catch (Ec2ApiException refused) {
+                if (last || !refused.code().equals(IN_USE)) {
+                    throw refused;
+                }
+            }
+        }
+    }
+
+    private String ensure(String vpc, String name, Ec2Tags marks, String meaning)
+            throws RemoteException, InterruptedException {
+        Optional<String> there = find(vpc, name, marks);
+        if (there.isPresent()) {
+            return there.get();
+        }
+        try {
+            return cloud.ask(
+                    "CreateSecurityGroup",
+                    ec2 -> ec2.createSecurityGroup(request -> request.vpcId(vpc)
+                                    .groupName(name)
+                                    .description(meaning)
+                                    .tagSpecifications(TagSpecification.builder()
+                                            .resourceType(ResourceType.SECURITY_GROUP)
+                                            .tags(marks.with(Map.of(Ec2Tags.NAME, name))
+                                                    .list())
+                                            .build()))
+                            .groupId());
+        } catch (Ec2ApiException refused) {
+            if (!refused.code().equals("InvalidGroup.Duplicate")) {
+                throw refused;
+            }
+            return appearing(vpc, name, marks, refused);
+        }
+    }
+
+    /** One that another thread, or a request whose answer was lost, made a moment ago. */
+    private String appearing(String vpc, String name, Ec2Tags marks, Ec2ApiException duplicate)
+            throws RemoteException, InterruptedException {
+        for (int tries = 1; tries <= cloud.patience().triesForNew(); tries++) {
+            Optional<String> there = find(vpc, name, marks);
+            if (there.isPresent()) {
+                return there.get();
+            }
+            cloud.patience().pause();
+        }
+        throw duplicate;
+    }
+
+    private Optional<String> find(String vpc, String name, Ec2Tags marks) throws RemoteException, InterruptedException {
+        Optional<SecurityGroup> group =
+                list(filter("vpc-id", vpc), filter("group-name", name)).stream().findFirst();
+        if (group.isPresent() && !marks(group.get()).marksTheSameAs(marks)) {
+            throw new ForeignHost("There is a security group " + name + " in " + vpc + " already, and "
+                    + marks(group.get()).whose() + "; remove or rename it.");
+        }
+        return group.map(SecurityGroup::groupId);
+    }
+
+    private void set(String id, List<IngressRule> wanted) throws RemoteException, InterruptedException {
+        List<IngressRule> there = rules(id);
+        List<IngressRule> missing = absent(wanted, there);
+        for (int tries = 1; !missing.isEmpty() && !allow(id, missing, tries); tries++) {
+            cloud.patience().pause();
+            there = rules(id);
+            missing = absent(wanted, there);
+        }
+        List<IngressRule> extra = absent(there, wanted).stream().filter(IngressRule::ours).toList();
+        if (!extra.isEmpty()) {
+            cloud.ask(
+                    "RevokeSecurityGroupIngress",
+                    ec2 -> ec2.revokeSecurityGroupIngress(request -> request.groupId(id)
+                            .ipPermissions(extra.stream().map(IngressRule::permission).toList())));
+        }
+    }
+
+    private List<IngressRule> rules(String id) throws RemoteException, InterruptedException {
+        return cloud
+                .askAboutNew(
+                        "DescribeSecurityGroups",
+                        ec2 -> ec2.describeSecurityGroups(request -> request.groupIds(id))
+                                .securityGroups())
+                .stream()
+                .flatMap(group -> IngressRule.of(group).stream())
+                .toList();
+    }
+
+    private static List<IngressRule> absent(List<IngressRule> wanted, List<IngressRule> there) {
+        return wanted.stream()
+                .filter(rule -> there.stream().noneMatch(rule::same))
+                .toList();
+    }
+
+    /** Amazon takes all or nothing: false where a lost answer, or another thread, has allowed some of it already. */
+    private boolean allow(String id, List<IngressRule> rules, int tries) throws RemoteException, InterruptedException {
+        try {
+            cloud.askAboutNew(
+                    "AuthorizeSecurityGroupIngress",
+                    ec2 -> ec2.authorizeSecurityGroupIngress(request -> request.groupId(id)
+                            .ipPermissions(rules.stream().map(IngressRule::permission).toList())));
+            return true;
+        } catch (Ec2ApiException refused) {
+            if (refused.code().equals("InvalidPermission.Duplicate")
+                    && tries < cloud.patience().triesForNew()) {
+                return false;
+            }
+            throw refused;
+        }
+    }
+
+    private List<SecurityGroup> marked(Ownership owner) throws RemoteException, InterruptedException {
+        return list(
+                Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, owner.topology()),
+                Ec2Tags.filter(Ownership.LINEAGE_LABEL, owner.lineage()));
+    }
+
+    private List<SecurityGroup> list(Filter... filters) throws RemoteException, InterruptedException {
+        return cloud.ask(
+                "DescribeSecurityGroups",
+                ec2 ->
+                        ec2
+                                .describeSecurityGroupsPaginator(request -> request.filters(filters))
+                                .securityGroups()
+                                .stream()
+                                .toList());
+    }
+
+    private static Ec2Tags marks(SecurityGroup group) {
+        return Ec2Tags.read(group.tags());
+    }
+
+    private static String sharedName(Ownership owner) {
+        String lineage = owner.lineage();
+        return "skep-" + nameable(owner.topology()) + "-"
+                + nameable(lineage.substring(0, Math.min(SHORT, lineage.length())));
+    }
+
+    private static String nameable(String text) {
+        return text.replaceAll("[^A-Za-z0-9._-]", "-");
+    }
+
+    private static Filter filter(String name, String value) {
+        return Filter.builder().name(name).values(value).build();
+    }
+}

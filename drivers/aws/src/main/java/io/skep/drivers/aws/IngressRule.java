@@ -1,0 +1,125 @@
+package io.skep.drivers.aws;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.IpPermission;
+import software.amazon.awssdk.services.ec2.model.IpRange;
+import software.amazon.awssdk.services.ec2.model.Ipv6Range;
+import software.amazon.awssdk.services.ec2.model.SecurityGroup;
+import software.amazon.awssdk.services.ec2.model.UserIdGroupPair;
+
+/**
+ * One thing that a security group lets in.
+ *
+ * @param source a range of addresses, or the id of a group whose members are meant
+ * @param meaning the rule's description
+ */
+record IngressRule(IngressPorts ports, String source, String meaning) {
+
+    private static final String OURS = "skep: ";
+
+    /** What nodes of a swarm need of each other, and nobody else: docs.docker.com/engine/swarm/swarm-tutorial. */
+    static List<IngressRule> ofMembers(String group) {
+        return List.of(
+                new IngressRule(IngressPorts.of("tcp", 2377), group, OURS + "swarm management"),
+                new IngressRule(IngressPorts.of("tcp", 7946), group, OURS + "swarm gossip"),
+                new IngressRule(IngressPorts.of("udp", 7946), group, OURS + "swarm gossip"),
+                new IngressRule(IngressPorts.of("udp", 4789), group, OURS + "overlay networks"),
+                new IngressRule(new IngressPorts("50", -1, -1), group, OURS + "encrypted overlay networks"));
+    }
+
+    /**
+     * What one host lets in besides.
+     *
+     * @param inside the addresses of its VPC, for a host that only those can reach
+     * @param shared the group of all hosts: one of them may be what it is reached through
+     */
+    static List<IngressRule> ofHost(AwsSettings settings, List<String> inside, String shared) {
+        List<IngressRule> rules = new ArrayList<>();
+        List<String> mayLogIn = settings.texts("ssh_from");
+        for (String range : mayLogIn.isEmpty() && !settings.publicAddress() ? inside : mayLogIn) {
+            rules.add(new IngressRule(IngressPorts.of("tcp", 22), canonical(range), OURS + "SSH"));
+        }
+        if (settings.throughHost()) {
+            rules.add(new IngressRule(IngressPorts.of("tcp", 22), shared, OURS + "SSH through another host"));
+        }
+        for (String range : settings.texts("engine_from")) {
+            rules.add(new IngressRule(IngressPorts.of("tcp", 2376), canonical(range), OURS + "engine"));
+        }
+        for (String written : settings.texts("open_ports")) {
+            IngressPorts.parse(written).ifPresent(ports -> {
+                rules.add(new IngressRule(ports, Cidr.EVERYBODY.toString(), OURS + "open_ports"));
+                rules.add(new IngressRule(ports, Cidr.EVERYBODY_BY_IPV6.toString(), OURS + "open_ports"));
+            });
+        }
+        return distinct(rules);
+    }
+
+    /** Amazon refuses what says the same twice. */
+    private static List<IngressRule> distinct(List<IngressRule> rules) {
+        List<IngressRule> distinct = new ArrayList<>();
+        rules.stream().filter(rule -> distinct.stream().noneMatch(rule::same)).forEach(distinct::add);
+        return distinct;
+    }
+
+    /** What a group lets in now. */
+    static List<IngressRule> of(SecurityGroup group) {
+        List<IngressRule> rules = new ArrayList<>();
+        for (IpPermission each : group.ipPermissions()) {
+            IngressPorts ports = new IngressPorts(each.ipProtocol(), port(each.fromPort()), port(each.toPort()));
+            each.ipRanges()
+                    .forEach(range -> rules.add(new IngressRule(ports, canonical(range.cidrIp()), text(range.description()))));
+            each.ipv6Ranges()
+                    .forEach(range ->
+                            rules.add(new IngressRule(ports, canonical(range.cidrIpv6()), text(range.description()))));
+            each.userIdGroupPairs()
+                    .forEach(pair -> rules.add(new IngressRule(ports, pair.groupId(), text(pair.description()))));
+        }
+        return rules;
+    }
+
+    /** Whether both let in the same; Amazon keeps one of them only, whatever their meanings. */
+    boolean same(IngressRule other) {
+        return ports.equals(other.ports) && source.equals(other.source);
+    }
+
+    /** Whether skep made it: rules added by hand are left alone. */
+    boolean ours() {
+        return meaning.startsWith(OURS);
+    }
+
+    IpPermission permission() {
+        IpPermission.Builder permission = IpPermission.builder()
+                .ipProtocol(ports.protocol())
+                .fromPort(ports.first())
+                .toPort(ports.last());
+        Optional<Cidr> range = Cidr.parse(source);
+        if (range.isEmpty()) {
+            permission.userIdGroupPairs(UserIdGroupPair.builder()
+                    .groupId(source)
+                    .description(meaning)
+                    .build());
+        } else if (range.get().ipv6()) {
+            permission.ipv6Ranges(
+                    Ipv6Range.builder().cidrIpv6(source).description(meaning).build());
+        } else {
+            permission.ipRanges(
+                    IpRange.builder().cidrIp(source).description(meaning).build());
+        }
+        return permission.build();
+    }
+
+    private static String canonical(String range) {
+        return Cidr.parse(range).map(Cidr::toString).orElse(range);
+    }
+
+    private static int port(@Nullable Integer port) {
+        return port == null ? -1 : port;
+    }
+
+    private static String text(@Nullable String text) {
+        return text == null ? "" : text;
+    }
+}

@@ -1,0 +1,75 @@
+package io.skep.drivers.aws;
+
+import io.skep.drivers.Site;
+import io.skep.drivers.host.HostType;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.Jump;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
+import java.util.Optional;
+import software.amazon.awssdk.services.ec2.model.Instance;
+
+/** How an instance is reached: at which of its addresses, and through what. */
+record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair login) {
+
+    static InstanceAccess of(Site site) {
+        return new InstanceAccess(site, new AwsSettings(site.settings()), Ec2KeyPair.of(site));
+    }
+
+    /** Empty while it has no such address. */
+    Optional<Endpoint> to(Instance instance) {
+        String address = privately() ? instance.privateIpAddress() : instance.publicIpAddress();
+        if (address == null || address.isEmpty()) {
+            return Optional.empty();
+        }
+        Endpoint host = new Endpoint(
+                address,
+                22,
+                settings.user(),
+                Optional.of(login.file()),
+                trust(Ec2Instances.marks(instance).text(Ec2Tags.HOST_KEY)));
+        return Optional.of(jump(host).map(host::through).orElse(host));
+    }
+
+    /** Whether the address inside the VPC is used. */
+    boolean privately() {
+        return settings.text("reached_by")
+                .map("private"::equals)
+                .orElseGet(
+                        () -> !settings.publicAddress() || !written().entries().isEmpty());
+    }
+
+    private Entries written() {
+        return Values.entriesOf(site.settings(), "jump");
+    }
+
+    private Optional<Jump> jump(Endpoint host) {
+        Optional<Jump> other =
+                Values.textOf(written(), "host").map(InstanceAccess::address).map(Jump.OfTopology::new);
+        return other.or(() ->
+                Values.textOf(written(), "address").map(address -> new Jump.Machine(address, machine(address, host))));
+    }
+
+    private Endpoint machine(String address, Endpoint host) {
+        Optional<Path> key = Values.textOf(written(), "key").map(site::path);
+        return new Endpoint(
+                address,
+                Values.longOf(written(), "port").orElse(22L).intValue(),
+                Values.textOf(written(), "user").orElse(host.user()),
+                key.or(() -> Optional.of(login.file())),
+                trust(Values.textOf(written(), "host_key").orElse("")));
+    }
+
+    private HostTrust trust(String hostKey) {
+        return hostKey.isEmpty()
+                ? new HostTrust.KnownHosts(site.path("~/.ssh/known_hosts"))
+                : new HostTrust.PublicKey(hostKey);
+    }
+
+    /** A reference is kept without its kind, and with it where it leads into a module. */
+    private static String address(String reference) {
+        return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
+    }
+}

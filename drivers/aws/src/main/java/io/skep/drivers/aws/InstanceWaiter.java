@@ -1,0 +1,60 @@
+package io.skep.drivers.aws;
+
+import io.skep.drivers.HostTag;
+import io.skep.plans.remote.RemoteException;
+import java.util.function.Predicate;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+
+/** Waits for an instance to get somewhere. */
+record InstanceWaiter(Ec2Region cloud, HostTag tag) {
+
+    Instance untilRunning(String id) throws RemoteException, InterruptedException {
+        Instance host = until(
+                id, instance -> instance.state().name() == InstanceStateName.RUNNING || !Ec2Instances.lives(instance));
+        if (!Ec2Instances.lives(host)) {
+            String why = host.stateReason() == null
+                    ? "AWS does not say why"
+                    : host.stateReason().message();
+            throw new RemoteException(
+                    "The instance " + id + " of host " + tag.name() + " ended right after its start: " + why, false);
+        }
+        return host;
+    }
+
+    void untilStopped(String id) throws RemoteException, InterruptedException {
+        until(id, instance -> instance.state().name() == InstanceStateName.STOPPED || !Ec2Instances.lives(instance));
+    }
+
+    void untilGone(String id) throws RemoteException, InterruptedException {
+        try {
+            until(id, instance -> instance.state().name() == InstanceStateName.TERMINATED);
+        } catch (Ec2ApiException refused) {
+            if (!refused.notFound()) {
+                throw refused;
+            }
+        }
+    }
+
+    private Instance until(String id, Predicate<Instance> there) throws RemoteException, InterruptedException {
+        for (int tries = 1; ; tries++) {
+            Instance instance = look(id);
+            if (there.test(instance)) {
+                return instance;
+            }
+            if (tries >= cloud.patience().tries()) {
+                throw RemoteException.stillOpen("The instance " + id + " of host " + tag.name() + " is still "
+                        + instance.state().nameAsString() + "; type the same again, which goes on waiting");
+            }
+            cloud.patience().pause();
+        }
+    }
+
+    private Instance look(String id) throws RemoteException, InterruptedException {
+        return cloud.askAboutNew("DescribeInstances", ec2 -> ec2.describeInstances(request -> request.instanceIds(id)))
+                .reservations()
+                .getFirst()
+                .instances()
+                .getFirst();
+    }
+}

@@ -1,0 +1,134 @@
+package io.skep.drivers.digitalocean;
+
+import io.skep.drivers.support.Wire;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One account of DigitalOcean, asked with the token of the environment. Safe for several threads. */
+record DigitalOceanClient(Map<String, String> environment, Wire wire) {
+
+    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final int PAGE = 200;
+
+    Optional<String> token() {
+        return Optional.ofNullable(environment.get("DIGITALOCEAN_TOKEN"))
+                .or(() -> Optional.ofNullable(environment.get("DIGITALOCEAN_ACCESS_TOKEN")))
+                .filter(token -> !token.isBlank());
+    }
+
+    JsonNode get(String path) throws RemoteException, InterruptedException {
+        return ask("GET", path, null);
+    }
+
+    JsonNode post(String path, Object body) throws RemoteException, InterruptedException {
+        return ask("POST", path, body);
+    }
+
+    JsonNode put(String path, Object body) throws RemoteException, InterruptedException {
+        return ask("PUT", path, body);
+    }
+
+    /** Deletes something; to find it gone is success. */
+    void delete(String path) throws RemoteException, InterruptedException {
+        try {
+            ask("DELETE", path, null);
+        } catch (DigitalOceanApiException refused) {
+            if (refused.status() != 404) {
+                throw refused;
+            }
+        }
+    }
+
+    /** What is at a path; empty where there certainly is nothing. */
+    Optional<JsonNode> find(String path) throws RemoteException, InterruptedException {
+        try {
+            return Optional.of(get(path));
+        } catch (DigitalOceanApiException refused) {
+            if (refused.status() == 404) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
+    }
+
+    /** All of a list, page after page. */
+    List<JsonNode> list(String path, String name) throws RemoteException, InterruptedException {
+        List<JsonNode> all = new ArrayList<>();
+        for (int page = 1; ; page++) {
+            JsonNode answer = get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE + "&page=" + page);
+            if (!answer.path(name).isArray()) {
+                throw new RemoteException("DigitalOcean answers " + path + " without " + name, false);
+            }
+            answer.path(name).forEach(all::add);
+            if (answer.path("links").path("pages").path("next").asString("").isEmpty()) {
+                return all;
+            }
+        }
+    }
+
+    private JsonNode ask(String method, String path, @Nullable Object body)
+            throws RemoteException, InterruptedException {
+        String token = token().orElseThrow(
+                        () -> new UserError(
+                                "The environment has no DIGITALOCEAN_TOKEN, which the driver"
+                                        + " digitalocean needs; make one under API in the control panel and type: export DIGITALOCEAN_TOKEN=..."));
+        String url = environment.getOrDefault("DIGITALOCEAN_API_URL", "https://api.digitalocean.com");
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v2" + path))
+                .timeout(LONGEST)
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(
+                        method,
+                        body == null
+                                ? BodyPublishers.noBody()
+                                : BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(body)));
+        String asked = method + " " + path.replaceAll("\\?.*", "");
+        HttpResponse<byte[]> answer;
+        try {
+            answer = wire.send(request.build());
+        } catch (IOException lost) {
+            throw new RemoteException("No answer from DigitalOcean to " + asked + ": " + lost.getMessage(), true);
+        }
+        return content(answer, asked);
+    }
+
+    private static JsonNode content(HttpResponse<byte[]> answer, String asked) throws DigitalOceanApiException {
+        JsonNode content;
+        try {
+            content = answer.body().length == 0
+                    ? JsonMapper.shared().createObjectNode()
+                    : JsonMapper.shared().readTree(answer.body());
+        } catch (JacksonException notJson) {
+            throw new DigitalOceanApiException(
+                    Math.max(answer.statusCode(), 500), "", "Something other than DigitalOcean answers " + asked);
+        }
+        int status = answer.statusCode();
+        if (status < 300) {
+            return content;
+        }
+        String said = content.path("message").asString("it does not say why");
+        throw new DigitalOceanApiException(
+                status,
+                said,
+                switch (status) {
+                    case 401 -> "DigitalOcean does not accept DIGITALOCEAN_TOKEN: " + said;
+                    case 403 -> "The token of DigitalOcean may not do " + asked + ": " + said;
+                    case 429 -> "DigitalOcean takes no more requests for now; apply again later: " + said;
+                    default -> "DigitalOcean refuses " + asked + " (HTTP " + status + "): " + said;
+                });
+    }
+}

@@ -1,5 +1,0 @@
-/** OpenSSH's client configuration, ssh_config(5), as far as it says where and as whom a host is reached. */
-@NullMarked
-package io.skep.drivers.generic.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,190 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.state.State;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * The paths of local files in a host's record: its SSH key, certificate, agent socket and known hosts. They describe the machine that runs skep,
+ * not the cluster, so they are stored in portable form and each user's configuration overrides them.
+ */
+public final class HostPaths {
+    private static final String ACCESS = "access";
+    private static final String EXTRA_KEYS = LocalPaths.EXTRA_KEYS;
+    private static final String JUMP = "jump";
+    private static final String DEFAULT_KNOWN_HOSTS = "~/.ssh/known_hosts";
+
+    private HostPaths() {}
+
+    /** Converts the absolute paths that a driver returned. A path that the settings name keeps its spelling, such as {@code ../keys/id}. */
+    static Entries portableOutputs(Entries outputs, Path directory, Entries settings) {
+        LocalPaths paths = new LocalPaths(directory);
+        Map<String, String> written = new HashMap<>();
+        mapSettings(settings, path -> {
+            written.put(paths.resolve(path).toString(), path);
+            return path;
+        });
+        return LocalPaths.map(outputs, path -> written.getOrDefault(path, paths.portable(path)));
+    }
+
+    /** Applies a function to every path in a driver's settings, including those of its jump blocks. */
+    static Entries mapSettings(Entries settings, UnaryOperator<String> function) {
+        Entries mapped = LocalPaths.map(settings, function);
+        return withJumps(
+                mapped,
+                jumps(settings).stream()
+                        .map(jump -> LocalPaths.map(jump, function))
+                        .toList());
+    }
+
+    /**
+     * Returns the state as this user sees it: with the configured paths, and without the absolute paths that earlier releases stored.
+     *
+     * @param configured the host specs of the current configuration
+     */
+    public static State localized(State state, Map<Address, Entries> configured) {
+        List<ResourceState> hosts = state.resources().values().stream()
+                .filter(each -> each.address().kind().equals(HostType.KIND))
+                .toList();
+        Map<String, String> replaced = new HashMap<>();
+        Map<Address, Entries> access = new HashMap<>();
+        for (ResourceState host : hosts) {
+            Entries spec = configured.get(host.address());
+            if (spec != null && spec.get("driver").equals(host.spec().get("driver"))) {
+                access.put(host.address(), overlaid(accessOf(host.spec()), accessOf(spec), replaced));
+            }
+        }
+        TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
+        for (ResourceState host : hosts) {
+            // A host that left the configuration follows the hosts that used the same file.
+            Entries own = Optional.ofNullable(access.get(host.address()))
+                    .orElseGet(() -> mapSettings(accessOf(host.spec()), path -> replaced.getOrDefault(path, path)));
+            resources.put(host.address(), with(host, own));
+        }
+        return new State(state.lineage(), state.serial(), state.topology(), resources, state.outputs());
+    }
+
+    private static ResourceState with(ResourceState host, Entries access) {
+        Entries before = accessOf(host.spec());
+        return new ResourceState(
+                host.address(),
+                access.equals(before) ? host.spec() : host.spec().with(ACCESS, access),
+                outputs(host.outputs(), before, access),
+                host.needs(),
+                host.progress(),
+                host.since());
+    }
+
+    /** Only a path that both sides set is replaced. Adding or removing a setting changes how the host is reached, and the plan shows that. */
+    private static Entries overlaid(Entries recorded, Entries configured, Map<String, String> replaced) {
+        Entries result = recorded;
+        for (String name : LocalPaths.NAMES) {
+            if (recorded.get(name) instanceof Text(String before)
+                    && configured.get(name) instanceof Text(String after)) {
+                replaced.putIfAbsent(before, after);
+                result = result.with(name, Values.text(after));
+            }
+        }
+        if (recorded.get(EXTRA_KEYS) instanceof Items
+                && configured.get(EXTRA_KEYS) instanceof Items(var keys)
+                && keys.stream().allMatch(Text.class::isInstance)) {
+            result = result.with(EXTRA_KEYS, new Items(keys));
+        }
+        List<Entries> jumps = new ArrayList<>(jumps(recorded));
+        List<Entries> others = jumps(configured);
+        for (int index = 0; index < Math.min(jumps.size(), others.size()); index++) {
+            jumps.set(index, overlaid(jumps.get(index), others.get(index), replaced));
+        }
+        return withJumps(result, jumps);
+    }
+
+    private static Entries outputs(Entries outputs, Entries before, Entries after) {
+        Map<Value, Value> inherited = new HashMap<>();
+        Entries host = endpoint(outputs, before, after, inherited);
+        return via(host, jumps(before), jumps(after), inherited);
+    }
+
+    /** Outputs nest the jump hosts from the last to the first. */
+    private static Entries via(
+            Entries outputs, List<Entries> before, List<Entries> after, Map<Value, Value> inherited) {
+        if (!(outputs.get("via") instanceof Entries via) || before.isEmpty()) {
+            return outputs;
+        }
+        int last = before.size() - 1;
+        Entries jump = endpoint(via, before.get(last), after.get(last), new HashMap<>(inherited));
+        return outputs.with("via", via(jump, before.subList(0, last), after.subList(0, last), inherited));
+    }
+
+    private static Entries endpoint(Entries outputs, Entries before, Entries after, Map<Value, Value> inherited) {
+        Entries result = outputs;
+        for (String name : LocalPaths.NAMES) {
+            if (outputs.get(name) instanceof Text(String path)) {
+                Value now = before.get(name) instanceof Text(String written) && isResolved(path, written)
+                        ? after.get(name)
+                        : inherited.getOrDefault(outputs.get(name), Values.text(migrated(name, path, before)));
+                inherited.put(outputs.get(name), now);
+                result = result.with(name, now);
+            }
+        }
+        if (outputs.get(EXTRA_KEYS) instanceof Items keys) {
+            Value now =
+                    keys.equals(before.get(EXTRA_KEYS)) ? after.get(EXTRA_KEYS) : inherited.getOrDefault(keys, keys);
+            inherited.put(keys, now);
+            result = result.with(EXTRA_KEYS, now);
+        }
+        return result;
+    }
+
+    /** Whether a stored path is a setting as written, or as an earlier release resolved it on some machine. */
+    private static boolean isResolved(String stored, String written) {
+        String tail = Path.of(written).normalize().toString().replaceFirst("^(~/)?(\\.\\./)*", "");
+        return stored.equals(written) || Path.of(stored).endsWith(tail);
+    }
+
+    /** Earlier releases stored the defaults as absolute paths too. */
+    private static String migrated(String name, String path, Entries settings) {
+        if (!(settings.get(name) instanceof Value.Nothing) || !Path.of(path).isAbsolute()) {
+            return path;
+        }
+        if (GeneratedKeys.isSshKey(Path.of(path))) {
+            return path.substring(path.lastIndexOf("/.skep/") + 1);
+        }
+        return path.endsWith(DEFAULT_KNOWN_HOSTS.substring(1)) ? DEFAULT_KNOWN_HOSTS : path;
+    }
+
+    private static Entries accessOf(Entries spec) {
+        return Values.entriesOf(spec, ACCESS);
+    }
+
+    /** The generic driver repeats the jump block; the aws driver has one. Sensitive blocks are left alone. */
+    private static List<Entries> jumps(Entries settings) {
+        Value jump = settings.get(JUMP);
+        List<Value> blocks = jump instanceof Items(var items) ? items : List.of(jump);
+        return blocks.stream().allMatch(Entries.class::isInstance)
+                ? blocks.stream().map(Entries.class::cast).toList()
+                : List.of();
+    }
+
+    private static Entries withJumps(Entries settings, List<Entries> jumps) {
+        if (jumps.isEmpty()) {
+            return settings;
+        }
+        return settings.with(
+                JUMP, settings.get(JUMP) instanceof Items ? new Items(List.<Value>copyOf(jumps)) : jumps.getFirst());
+    }
+}

@@ -1,0 +1,80 @@
+package io.skep.drivers.host;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.ResourceState;
+import io.skep.plans.core.model.ResourceStatus;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.local.GeneratedKeys;
+import io.skep.plans.local.LocalPaths;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a plan if the SSH key of an existing host is not on this machine. Otherwise the driver would generate another key and could install it
+ * in place of the team's.
+ *
+ * @param hasAgent whether the environment names an SSH agent, which may hold a key that has no file
+ */
+public record MissingKeyCheck(LocalPaths paths, boolean hasAgent) {
+    /** Fails with {@link UserError} unless every host without a key is gone, or is destroyed without a login. */
+    public void check(Plan plan, State state) {
+        Map<Address, Change> changes = new HashMap<>();
+        plan.changes().forEach(change -> changes.put(change.address(), change));
+        Set<Address> cleanedUp = plan.steps().stream()
+                .map(step -> step.step().address())
+                .filter(address -> !address.kind().equals(HostType.KIND))
+                .filter(address -> changes.get(address) instanceof Change.Delete)
+                .map(address -> address.as(HostType.KIND))
+                .collect(Collectors.toSet());
+        for (ResourceState host : state.resources().values()) {
+            if (host.address().kind().equals(HostType.KIND)) {
+                Change change = changes.getOrDefault(host.address(), new Change.NoOp(host.address()));
+                check(host, change, cleanedUp.contains(host.address()));
+            }
+        }
+    }
+
+    private void check(ResourceState host, Change change, boolean cleanedUp) {
+        Optional<Path> generated = paths.missingGeneratedKey(host.outputs());
+        if (change instanceof Change.Delete && cleanedUp) {
+            Optional<String> problem = generated
+                    .map(GeneratedKeys::missing)
+                    .or(() -> missingOwnKey(host.outputs()).map(key -> "SSH key " + key + " does not exist"));
+            if (problem.isPresent()) {
+                throw new UserError("Cannot log in to " + host.address() + ": " + problem.get()
+                        + ". Nothing was changed. To destroy it without logging in, add -forget-unreachable.");
+            }
+        } else if (generated.isPresent() && remains(host, change)) {
+            throw new UserError("Cannot log in to " + host.address() + ": " + GeneratedKeys.missing(generated.get())
+                    + ". Nothing was changed. If the key is lost, see docs/team.md.");
+        }
+    }
+
+    /** A driver deletes its key with the last host, so an interrupted destroy can leave a host without one. */
+    private static boolean remains(ResourceState host, Change change) {
+        return switch (change) {
+            case Change.NoOp _, Change.Update _ -> true;
+            case Change.Create create -> create.resumed() && host.progress() != ResourceStatus.REMOVING;
+            case Change.Replace _, Change.Delete _, Change.Forget _ -> false;
+        };
+    }
+
+    private Optional<Path> missingOwnKey(Entries outputs) {
+        boolean alternative = hasAgent
+                || Stream.of("agent", "password", LocalPaths.EXTRA_KEYS)
+                        .anyMatch(name -> !(outputs.get(name) instanceof Value.Nothing));
+        return Values.textOf(outputs, "key").map(paths::resolve).filter(key -> !alternative && Files.notExists(key));
+    }
+}

@@ -1,0 +1,71 @@
+package io.skep.drivers.openstack;
+
+import io.skep.plans.failure.UserError;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Who asks an OpenStack cloud, as the usual OS_ variables of the environment say it. Nothing of it is written or shown anywhere.
+ *
+ * @param variables the environment
+ */
+record KeystoneCredentials(Map<String, String> variables) {
+
+    /** The body with which Keystone v3 is asked for a token ("Authentication and token management" of its API reference). */
+    Map<String, Object> question() {
+        Optional<String> application = variable("OS_APPLICATION_CREDENTIAL_ID");
+        if (application.isPresent()) {
+            Map<String, Object> credential =
+                    Map.of("id", application.get(), "secret", needed("OS_APPLICATION_CREDENTIAL_SECRET"));
+            // Such a credential is for one project, so there is no scope to ask for.
+            return auth(
+                    Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));
+        }
+        Map<String, Object> user = Map.of(
+                "name", needed("OS_USERNAME"),
+                "password", needed("OS_PASSWORD"),
+                "domain", domain("OS_USER_DOMAIN"));
+        Map<String, Object> identity = Map.of("methods", new String[] {"password"}, "password", Map.of("user", user));
+        return Map.of("auth", Map.of("identity", identity, "scope", Map.of("project", project())));
+    }
+
+    private static Map<String, Object> auth(Map<String, Object> identity) {
+        return Map.of("auth", Map.of("identity", identity));
+    }
+
+    private Map<String, Object> project() {
+        Optional<String> id = variable("OS_PROJECT_ID").or(() -> variable("OS_TENANT_ID"));
+        if (id.isPresent()) {
+            return Map.of("id", id.get());
+        }
+        String name = variable("OS_PROJECT_NAME")
+                .or(() -> variable("OS_TENANT_NAME"))
+                .orElseGet(() -> needed("OS_PROJECT_NAME"));
+        return Map.of("name", name, "domain", domain("OS_PROJECT_DOMAIN"));
+    }
+
+    private Map<String, String> domain(String prefix) {
+        return variable(prefix + "_ID")
+                .map(id -> Map.of("id", id))
+                .orElseGet(() -> Map.of("name", variable(prefix + "_NAME").orElse("Default")));
+    }
+
+    /** From which side services are asked: {@code public}, {@code internal} or {@code admin}. */
+    String side() {
+        return variable("OS_INTERFACE")
+                .or(() -> variable("OS_ENDPOINT_TYPE"))
+                .orElse("public")
+                .replace("URL", "");
+    }
+
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(variables.get(name)).filter(text -> !text.isBlank());
+    }
+
+    String needed(String name) {
+        return variable(name)
+                .orElseThrow(() -> new UserError("The environment has no " + name
+                        + ", which the driver openstack needs; type: . openrc.sh (the file that the cloud's dashboard gives under API"
+                        + " Access)"));
+    }
+}

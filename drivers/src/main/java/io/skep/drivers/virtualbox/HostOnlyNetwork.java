@@ -1,0 +1,79 @@
+package io.skep.drivers.virtualbox;
+
+import io.skep.drivers.support.Subnet;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The network in which this machine reaches the hosts of all topologies that ask for {@code host_only}. It is made once, where no other network of
+ * this machine is, and stays when they go, as the disks of images do.
+ *
+ * @param adapter VirtualBox's interface on this machine, {@code vboxnet1}
+ */
+record HostOnlyNetwork(String adapter, Subnet subnet) {
+    private static final String MARK = "io.skep.host-only";
+    private static final Pattern LISTED = Pattern.compile("(?ms)^Name: +([^\\n]+)$.*?^IPAddress: +(\\S+)");
+    private static final Pattern MADE = Pattern.compile("Interface '(.+)' was successfully created");
+
+    /** VirtualBox allows 192.168.56.0/21 unless root says otherwise, and gives the first of those to every new interface. */
+    private static final List<String> ADDRESSES = IntStream.rangeClosed(57, 63)
+            .mapToObj(third -> "192.168." + third + ".1")
+            .toList();
+
+    /** The network, made or finished now where it is not there; only one process at a time may ask. */
+    static HostOnlyNetwork ensure(VBoxManage box) throws RemoteException, InterruptedException {
+        Map<String, String> interfaces = LISTED.matcher(box.need(VBoxCommands.hostOnlyInterfaces()))
+                .results()
+                .collect(Collectors.toMap(each -> each.group(1), each -> each.group(2)));
+        List<String> marks = box.need(VBoxCommands.marks("global")).lines().toList();
+        Optional<String> ours = interfaces.keySet().stream()
+                .filter(name -> marks.contains("Key: " + MARK + ", Value: " + name))
+                .findFirst();
+        Optional<String> given = ours.map(interfaces::get).filter(ADDRESSES::contains);
+        if (ours.isPresent() && given.isPresent()) {
+            return new HostOnlyNetwork(ours.get(), Subnet.around(given.get(), 24));
+        }
+        List<Subnet> taken = new ArrayList<>(Subnet.ofThisMachine());
+        interfaces.values().forEach(address -> taken.add(Subnet.around(address, 24)));
+        String address = free(taken);
+        String adapter = ours.isPresent() ? ours.get() : made(box);
+        box.need(VBoxCommands.addressHostOnly(adapter, address));
+        return new HostOnlyNetwork(adapter, Subnet.around(address, 24));
+    }
+
+    /** This machine's address in the first network that overlaps no other. */
+    static String free(List<Subnet> taken) {
+        return ADDRESSES.stream()
+                .filter(address -> taken.stream().noneMatch(Subnet.around(address, 24)::overlaps))
+                .findFirst()
+                .orElseThrow(
+                        () -> new UserError(
+                                "All of 192.168.57.0 to 192.168.63.255, where VirtualBox allows host-only networks, is in use on this machine."
+                                        + " Name an interface that is there with adapter and subnet; to see them, type: VBoxManage list hostonlyifs"));
+    }
+
+    private static String made(VBoxManage box) throws RemoteException, InterruptedException {
+        String said = box.need(VBoxCommands.createHostOnly());
+        Matcher name = MADE.matcher(said);
+        if (!name.find()) {
+            throw new RemoteException("VBoxManage does not tell which host-only interface it made: " + said, false);
+        }
+        box.need(VBoxCommands.mark("global", MARK, name.group(1)));
+        return name.group(1);
+    }
+
+    /** A host's settings as if this network were written there. */
+    Entries in(Entries settings) {
+        return settings.with("adapter", Values.text(adapter)).with("subnet", Values.text(subnet.toString()));
+    }
+}

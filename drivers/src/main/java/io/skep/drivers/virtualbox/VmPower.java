@@ -1,0 +1,99 @@
+package io.skep.drivers.virtualbox;
+
+import io.skep.drivers.HostTag;
+import io.skep.drivers.LoginKey;
+import io.skep.drivers.Site;
+import io.skep.drivers.vm.FreePort;
+import io.skep.plans.remote.RemoteException;
+
+/** Turns a whole machine off, or brings it to where it runs as it should: started, resumed, with another size or another login key. */
+record VmPower(VBoxManage box, Site site) {
+
+    private static final int SECONDS_TO_END = 90;
+
+    /** Gives whether it was not up already. */
+    boolean bringUp(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
+        VirtualMachine machine = read(tag);
+        boolean known = machine.lets(new LoginKey(site, "virtualbox"));
+        if (!known || !machine.hasSizeOf(settings.machine())) {
+            shutDown(machine);
+            if (!known) {
+                String address = machine.privateAddress().orElseThrow();
+                String access = new FirstBootConfig(site).prepare(machine, tag, settings, address);
+                box.need(VBoxCommands.mark(machine.id(), VirtualMachine.ACCESS, access));
+            }
+            box.need(VBoxCommands.resize(machine.id(), settings.machine()));
+            machine = read(tag);
+        }
+        if (machine.running()) {
+            return false;
+        }
+        if (machine.state().equals("paused")) {
+            box.need(VBoxCommands.resume(machine.id()));
+            return true;
+        }
+        start(machine, tag);
+        return true;
+    }
+
+    private void start(VirtualMachine machine, HostTag tag) throws RemoteException, InterruptedException {
+        int port = machine.sshPort().orElse(0);
+        // While the machine was off, somebody else may have taken its port. A saved one cannot be changed.
+        if (!machine.saved() && (port == 0 || !FreePort.free(port))) {
+            int other = FreePort.choose(VirtualMachines.list(box).sshPorts(), tag);
+            if (port != 0) {
+                box.need(VBoxCommands.forgetSshPort(machine.id()));
+            }
+            box.need(VBoxCommands.sshPort(machine.id(), other));
+        }
+        box.need(VBoxCommands.start(machine.id()));
+    }
+
+    /** Asks the system to end, and cuts its power where it does not. */
+    void shutDown(VirtualMachine machine) throws RemoteException, InterruptedException {
+        String id = machine.id();
+        if (machine.saved()) {
+            box.need(VBoxCommands.start(id));
+        } else if (machine.state().equals("paused")) {
+            box.need(VBoxCommands.resume(id));
+        } else if (machine.off()) {
+            return;
+        }
+        site.say("Shutting down " + machine.id());
+        box.need(VBoxCommands.powerButton(id));
+        for (int seconds = 0; seconds < SECONDS_TO_END; seconds++) {
+            if (VirtualMachines.list(box).read(id).off()) {
+                return;
+            }
+            Thread.sleep(1000);
+        }
+        box.need(VBoxCommands.powerOff(id));
+    }
+
+    /** Writes what it has in memory to a file, and ends it. */
+    void save(VirtualMachine machine) throws RemoteException, InterruptedException {
+        if (!machine.off() && !machine.saved()) {
+            box.need(VBoxCommands.save(machine.id()));
+        }
+    }
+
+    /** Ends it at once; what was saved of its memory is dropped. */
+    void cutPower(VirtualMachine machine) throws RemoteException, InterruptedException {
+        if (machine.saved()) {
+            box.need(VBoxCommands.discardSaved(machine.id()));
+        } else if (!machine.off()) {
+            try {
+                box.need(VBoxCommands.powerOff(machine.id()));
+            } catch (RemoteException refused) {
+                // One that has just ended by itself refuses this, which is as good.
+                if (!VirtualMachines.list(box).read(machine.id()).off()) {
+                    throw refused;
+                }
+            }
+        }
+    }
+
+    private VirtualMachine read(HostTag tag) throws RemoteException, InterruptedException {
+        return VirtualMachines.list(box).of(tag).orElseThrow();
+    }
+}

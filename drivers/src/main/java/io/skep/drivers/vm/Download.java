@@ -1,0 +1,128 @@
+package io.skep.drivers.vm;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Fetches one large file. What an earlier try left is taken up where the server says that its file is still the same, else thrown away.
+ *
+ * @param lines told of every tenth that came
+ */
+record Download(URI from, Path to, Consumer<String> lines) {
+
+    private static final HttpClient CLIENT = HttpClient.newBuilder()
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .connectTimeout(Duration.ofSeconds(20))
+            .build();
+
+    /** The file is there afterwards, whole. */
+    void run(Optional<Checksum> expected) throws IOException, InterruptedException {
+        boolean resumed = Files.exists(part());
+        fetch();
+        if (resumed && !whole(expected)) {
+            lines.accept("What an earlier try left of " + to.getFileName() + " is broken; fetching it anew");
+            forget();
+            fetch();
+        }
+        if (!whole(expected)) {
+            forget();
+            throw new IOException("what came is not what its checksum is of");
+        }
+        Files.move(part(), to, StandardCopyOption.ATOMIC_MOVE);
+        Files.deleteIfExists(version());
+    }
+
+    private boolean whole(Optional<Checksum> expected) {
+        return expected.isEmpty() || expected.get().matches(part());
+    }
+
+    /** A short text. */
+    static String text(URI from) throws IOException, InterruptedException {
+        HttpRequest request =
+                HttpRequest.newBuilder(from).timeout(Duration.ofSeconds(60)).build();
+        HttpResponse<String> answer = CLIENT.send(request, BodyHandlers.ofString());
+        if (answer.statusCode() != 200) {
+            throw new IOException(from + " answers " + answer.statusCode());
+        }
+        return answer.body();
+    }
+
+    private void fetch() throws IOException, InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(from);
+        long there = Files.exists(part()) && Files.exists(version()) ? Files.size(part()) : 0;
+        if (there > 0) {
+            request.header("Range", "bytes=" + there + "-").header("If-Range", Files.readString(version()));
+        }
+        HttpResponse<InputStream> answer = CLIENT.send(request.build(), BodyHandlers.ofInputStream());
+        try (InputStream body = answer.body()) {
+            switch (answer.statusCode()) {
+                case 206 -> write(answer, body, there);
+                case 200 -> {
+                    forget();
+                    answer.headers()
+                            .firstValue("ETag")
+                            .filter(tag -> tag.startsWith("\""))
+                            .ifPresent(this::remember);
+                    write(answer, body, 0);
+                }
+                case 416 -> {
+                    // All of it had come before the last try ended.
+                    lines.accept("Fetched " + to.getFileName());
+                }
+                default -> throw new IOException("the server answers " + answer.statusCode());
+            }
+        }
+    }
+
+    private void write(HttpResponse<?> answer, InputStream body, long there) throws IOException {
+        long size = there + answer.headers().firstValueAsLong("Content-Length").orElse(0);
+        lines.accept(
+                (there > 0 ? "Fetching the rest of " : "Fetching ") + from + ", " + ((size - there) >> 20) + " MB");
+        long came = there;
+        try (OutputStream file = Files.newOutputStream(part(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            byte[] piece = new byte[1 << 18];
+            for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
+                file.write(piece, 0, read);
+                if (size > 0 && (came + read) * 10 / size > came * 10 / size) {
+                    lines.accept("Fetched " + (came + read) * 10 / size * 10 + " % of " + to.getFileName());
+                }
+                came += read;
+            }
+        }
+    }
+
+    private void remember(String tag) {
+        try {
+            Files.writeString(version(), tag);
+        } catch (IOException failed) {
+            throw new UncheckedIOException("cannot write " + version(), failed);
+        }
+    }
+
+    private void forget() throws IOException {
+        Files.deleteIfExists(part());
+        Files.deleteIfExists(version());
+    }
+
+    private Path part() {
+        return to.resolveSibling(to.getFileName() + ".part");
+    }
+
+    private Path version() {
+        return to.resolveSibling(to.getFileName() + ".version");
+    }
+}

@@ -1,0 +1,46 @@
+package io.skep.drivers.vm;
+
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.RemoteException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * Waits for the SSH server of a virtual machine that was just started. A forwarded port takes connections before the machine does, so only
+ * the server's first letters tell that it is there.
+ */
+public interface SshReadiness {
+
+    /** Asks again every second, for ten minutes: a first start on a machine without hardware support takes some. */
+    SshReadiness REAL = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10));
+
+    /** Returns once the server greets. */
+    void await(String host, Endpoint endpoint) throws RemoteException, InterruptedException;
+
+    private static void await(String host, Endpoint endpoint, Duration limit)
+            throws RemoteException, InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (!greets(endpoint)) {
+            if (System.nanoTime() > end) {
+                throw new RemoteException(
+                        "The SSH server of host " + host + " did not answer at " + endpoint.address() + ":"
+                                + endpoint.port() + " within " + limit.toMinutes() + " minutes after its start",
+                        true);
+            }
+            Thread.sleep(1000);
+        }
+    }
+
+    private static boolean greets(Endpoint endpoint) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(endpoint.address(), endpoint.port()), 5000);
+            socket.setSoTimeout(5000);
+            return new String(socket.getInputStream().readNBytes(4), StandardCharsets.US_ASCII).equals("SSH-");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.skep.drivers.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.skep.plans.failure.UserError;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Private clouds have certificates that no public authority signed. */
+class WebTest {
+
+    private static final char[] WORD = "changeit".toCharArray();
+
+    @TempDir
+    Path folder;
+
+    private void keytool(String... words) throws Exception {
+        List<String> all = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-keystore",
+                folder.resolve("cloud.p12").toString(),
+                "-storepass",
+                String.valueOf(WORD),
+                "-alias",
+                "cloud"));
+        all.addAll(List.of(words));
+        Process process = new ProcessBuilder(all).redirectErrorStream(true).start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+    }
+
+    private HttpsServer server() throws Exception {
+        keytool("-genkeypair", "-keyalg", "EC", "-dname", "CN=cloud", "-ext", "san=ip:127.0.0.1");
+        keytool("-exportcert", "-rfc", "-file", folder.resolve("ca.pem").toString());
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        try (InputStream file = Files.newInputStream(folder.resolve("cloud.p12"))) {
+            keys.load(file, WORD);
+        }
+        KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        managers.init(keys, WORD);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(managers.getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(context));
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        server.start();
+        return server;
+    }
+
+    @Test
+    void a_cloud_with_an_authority_of_its_own_is_believed_only_by_its_file() throws Exception {
+        HttpsServer server = server();
+        try {
+            HttpRequest request = HttpRequest.newBuilder(URI.create(
+                            "https://127.0.0.1:" + server.getAddress().getPort()))
+                    .build();
+            Web knowing = new Web(Optional.of(folder.resolve("ca.pem").toString()));
+            assertThat(knowing.send(request).statusCode()).isEqualTo(204);
+            assertThatThrownBy(() -> new Web(Optional.empty()).send(request)).isInstanceOf(SSLHandshakeException.class);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void a_file_of_authorities_that_is_not_there_is_told() {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("https://127.0.0.1:1")).build();
+        assertThatThrownBy(() -> new Web(Optional.of("/nowhere/ca.pem")).send(request))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("certificates of /nowhere/ca.pem");
+    }
+}

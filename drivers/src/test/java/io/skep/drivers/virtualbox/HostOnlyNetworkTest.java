@@ -1,0 +1,26 @@
+package io.skep.drivers.virtualbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.drivers.support.Subnet;
+import io.skep.plans.failure.UserError;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Where the host-only network comes to lie. */
+class HostOnlyNetworkTest {
+    @Test
+    void networks_that_this_machine_is_in_are_passed_over() {
+        assertThat(HostOnlyNetwork.free(List.of(Subnet.around("10.0.0.7", 8)))).isEqualTo("192.168.57.1");
+        assertThat(HostOnlyNetwork.free(List.of(Subnet.around("192.168.57.200", 32), Subnet.around("192.168.59.3", 23))))
+                .isEqualTo("192.168.60.1");
+    }
+
+    @Test
+    void where_all_are_taken_it_is_told_what_to_write() {
+        assertThatThrownBy(() -> HostOnlyNetwork.free(List.of(Subnet.around("192.168.1.5", 16))))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("adapter and subnet");
+    }
+}

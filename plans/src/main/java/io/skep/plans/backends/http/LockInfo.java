@@ -1,0 +1,95 @@
+package io.skep.plans.backends.http;
+
+import io.skep.plans.core.store.ProcessIdentity;
+import io.skep.plans.core.store.ServerLock;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The JSON document that describes a lock in Terraform's HTTP protocol. skep identifies its process in the field {@code Info}. */
+final class LockInfo {
+
+    /** The ID of a lock whose server does not describe it. */
+    static final String UNKNOWN = "unknown";
+
+    private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+    private LockInfo() {}
+
+    /** Describes a lock that this process takes now. */
+    static ServerLock ofThisProcess(String id) {
+        return new ServerLock(
+                id,
+                "write",
+                System.getProperty("user.name", "?"),
+                Instant.now().toString(),
+                Optional.of(ProcessIdentity.now()));
+    }
+
+    /** Returns the body of a lock or unlock request. As in Terraform, an unlock without a known ID has none. */
+    static byte[] bytes(ServerLock lock) {
+        if (lock.id().equals(UNKNOWN)) {
+            return new byte[0];
+        }
+        ObjectNode info = JsonNodeFactory.instance.objectNode();
+        info.put("ID", lock.id()).put("Operation", lock.operation());
+        info.put("Info", lock.process().map(LockInfo::text).orElse("")).put("Who", lock.user());
+        info.put("Version", "skep").put("Created", Instant.now().toString()).put("Path", "");
+        return info.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Reads the body of a refused lock request. */
+    static ServerLock read(byte[] body) {
+        JsonNode info = object(new String(body, StandardCharsets.UTF_8));
+        return new ServerLock(
+                field(info, "ID"),
+                field(info, "Operation"),
+                field(info, "Who"),
+                field(info, "Created"),
+                process(object(field(info, "Info"))));
+    }
+
+    private static String text(ProcessIdentity process) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("host", process.machineName())
+                .put("machine", process.machine())
+                .put("boot", process.boot())
+                .put("pid_namespace", process.ids())
+                .put("pid", process.pid())
+                .put("started", process.started())
+                .toString();
+    }
+
+    private static Optional<ProcessIdentity> process(JsonNode info) {
+        if (!info.path("machine").isString() || !info.path("pid").isIntegralNumber()) {
+            return Optional.empty();
+        }
+        return Optional.of(new ProcessIdentity(
+                field(info, "host"),
+                field(info, "machine"),
+                info.path("boot").asString(""),
+                info.path("pid_namespace").asString(""),
+                info.path("pid").asLong(0),
+                info.path("started").asLong(0)));
+    }
+
+    private static String field(JsonNode info, String name) {
+        String text = info.path(name).asString("");
+        return text.isEmpty() ? UNKNOWN : text;
+    }
+
+    private static JsonNode object(String text) {
+        try {
+            return MAPPER.readTree(text);
+        } catch (JacksonException notJson) {
+            // The protocol does not oblige a server to describe the lock.
+            return JsonNodeFactory.instance.objectNode();
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.skep.plans.backends.remote;
+
+import io.skep.plans.apply.Pace;
+import io.skep.plans.backends.local.LocalStateStore;
+import io.skep.plans.core.config.StateSettings;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.store.Backend;
+import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.failure.StateLockedException;
+import io.skep.plans.failure.UserError;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The state of one workspace in a remote backend. */
+public final class RemoteStateStore extends BackendStateStore {
+
+    private final Path ownFolder;
+    private final String workspace;
+    private final Supplier<WorkspaceRegistry> registry;
+    private final SortedSet<String> warnings = new TreeSet<>();
+
+    public RemoteStateStore(
+            Backend shelf,
+            StateCodec texts,
+            Pace pace,
+            int generations,
+            Path ownFolder,
+            String workspace,
+            Supplier<WorkspaceRegistry> registry) {
+        super(shelf, texts, pace, generations, LocalStateStore.LEASE);
+        this.ownFolder = ownFolder;
+        this.workspace = workspace;
+        this.registry = registry;
+    }
+
+    /** A local state that was left behind would be taken for none, and everything would be created twice. */
+    @Override
+    protected Optional<State> earlier() {
+        if (LocalStateStore.exists(ownFolder)) {
+            throw new UserError("There is no state in " + place() + " yet, but there is one in " + ownFolder
+                    + ". Nothing was changed. To move it, type: skep state migrate");
+        }
+        return Optional.empty();
+    }
+
+    /** Also registers the workspace, which an earlier release or {@code SKEP_WORKSPACE} may have created. */
+    @Override
+    public StateLock lock(String operation, Duration patience) throws InterruptedException {
+        if (!workspace.equals(StateSettings.DEFAULT_WORKSPACE)) {
+            try {
+                registry.get().add(workspace);
+            } catch (UserError | StateLockedException refused) {
+                // A pipeline's credentials may be limited to the state of its own workspace.
+                warn("The workspace \"" + workspace
+                        + "\" cannot be registered in the backend, so other checkouts may not list it. "
+                        + refused.getMessage());
+            }
+        }
+        return super.lock(operation, patience);
+    }
+
+    @Override
+    public List<String> remarks() {
+        return Stream.concat(super.remarks().stream(), warnings.stream()).toList();
+    }
+
+    /** Adds a warning to the {@link #remarks}. */
+    public void warn(String warning) {
+        warnings.add(warning);
+    }
+}

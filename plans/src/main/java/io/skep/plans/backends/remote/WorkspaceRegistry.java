@@ -1,0 +1,41 @@
+package io.skep.plans.backends.remote;
+
+import io.skep.plans.core.store.Backend;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The workspaces of a remote backend: one entry each, beside the state of the default workspace. Listing keys would not do, because an HTTP
+ * server has no listing, and the key {@code shop-eu} may belong to another topology.
+ */
+public final class WorkspaceRegistry {
+
+    private static final String PREFIX = "workspace-";
+
+    private final Backend shelf;
+
+    public WorkspaceRegistry(Backend shelf) {
+        this.shelf = shelf;
+    }
+
+    /** Returns the registered workspaces, without the default one. */
+    public SortedSet<String> names() {
+        return shelf.names().stream()
+                .filter(name -> name.startsWith(PREFIX))
+                .map(name -> name.substring(PREFIX.length()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Registers a workspace unless it is registered already. */
+    public void add(String workspace) {
+        if (!shelf.has(PREFIX + workspace)) {
+            shelf.keep(PREFIX + workspace, new byte[0]);
+        }
+    }
+
+    /** Removes a workspace's entry, but not its state. */
+    public void remove(String workspace) {
+        shelf.remove(PREFIX + workspace);
+    }
+}

@@ -1,0 +1,42 @@
+package io.skep.plans.backends.s3;
+
+import io.skep.plans.backends.remote.BackendType;
+import io.skep.plans.backends.remote.RemoteBackend;
+import io.skep.plans.backends.remote.Web;
+import io.skep.plans.failure.UserError;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/** {@code s3 { bucket = "hives" }}. */
+public final class S3BackendType implements BackendType {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    @Override
+    public String name() {
+        return "s3";
+    }
+
+    @Override
+    public Set<String> attributes() {
+        return Set.of("bucket", "key", "region", "endpoint");
+    }
+
+    @Override
+    public Set<String> required() {
+        return Set.of("bucket");
+    }
+
+    @Override
+    public RemoteBackend depot(Asked asked) {
+        String region = Optional.ofNullable(asked.words().get("region"))
+                .or(() -> Optional.ofNullable(asked.environment().get("AWS_REGION")))
+                .or(() -> Optional.ofNullable(asked.environment().get("AWS_DEFAULT_REGION")))
+                .orElseThrow(() -> new UserError("The bucket of the state has no region. Write it in the block s3:"
+                        + " region = \"eu-west-1\", or set AWS_REGION."));
+        S3Settings settings = new S3Settings(
+                asked.word("bucket"), asked.key().replaceAll("^/+|/+$", ""), region, asked.address("endpoint"));
+        return new S3Backend(
+                settings, S3Credentials.find(asked.environment(), asked.home()), new Web(PATIENCE), asked.pace());
+    }
+}

@@ -1,0 +1,58 @@
+package io.skep.plans.core.keys;
+
+import io.skep.plans.core.encryption.EncryptionContext;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.format.ChecksummedDocument;
+import io.skep.plans.core.format.SecretDigest;
+import io.skep.plans.core.format.StoredJson;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.failure.UserError;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The generated keys of one state. A bundle has no unencrypted stored form.
+ *
+ * @param files file contents by path relative to the data directory, such as {@code keys/lab_ed25519}
+ */
+public record KeyBundle(String lineage, SortedMap<String, String> files) {
+    private static final ChecksummedDocument DOCUMENT =
+            new ChecksummedDocument("keys", List.of(), "Run `skep state rekey` on a machine that has the keys.");
+
+    public KeyBundle {
+        files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+    }
+
+    /** Encrypts the bundle. */
+    public byte[] encrypt(StateEncryption encryption) {
+        if (!encryption.seals()) {
+            throw new IllegalStateException("keys are never stored unencrypted");
+        }
+        return encryption.sealed(new EncryptionContext(DOCUMENT.content(), lineage, 0), DOCUMENT.write(this, form()));
+    }
+
+    /** Decrypts a bundle. Fails with {@link UserError} if it is damaged, unencrypted, or encrypted with another key. */
+    public static KeyBundle decrypt(byte[] bytes, String name, StateEncryption encryption) {
+        if (!StateEncryption.isSealed(new String(bytes, StandardCharsets.UTF_8))) {
+            throw new UserError(name + " is not encrypted, so skep did not write it.");
+        }
+        byte[] document = encryption.opened(DOCUMENT.content(), bytes, name);
+        KeyBundle bundle = DOCUMENT.read(document, name, KeyBundle.class, form());
+        if (!bundle.files.keySet().stream().allMatch(KeyDirectory::isKeyFile)) {
+            throw new UserError(name + " lists a file outside the directories keys and tls.");
+        }
+        return bundle;
+    }
+
+    private static StoredJson form() {
+        return new StoredJson(new SecretDigest(""), new ResourceTypes(List.of()));
+    }
+
+    @Override
+    public String toString() {
+        return "KeyBundle" + files.keySet();
+    }
+}

@@ -1,0 +1,168 @@
+package io.skep.plans.core.keys;
+
+import io.skep.plans.core.format.AtomicFile;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.local.GeneratedKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The generated keys in a checkout. The file {@code keys.synced} lists digests of the versions that came from or went to the backend. It tells
+ * an outdated copy, which may be overwritten, from a key that exists nowhere else.
+ *
+ * @param path the workspace's data directory
+ */
+public record KeyDirectory(Path path) {
+    private static final String SYNCED = "keys.synced";
+
+    /** Matches only the names that skep generates, so a user's own key in these directories is never uploaded. */
+    static boolean isKeyFile(String name) {
+        return name.matches(
+                "keys/[^/]+_ed25519(\\.pub)?|tls/authority\\.json|tls/(?!\\.\\.?/)[^/]+/(ca|cert|key)\\.pem");
+    }
+
+    /** Returns the contents of all key files by relative path. */
+    public SortedMap<String, String> read() {
+        SortedMap<String, String> files = new TreeMap<>();
+        collect(GeneratedKeys.SSH, files);
+        collect(GeneratedKeys.TLS, files);
+        return files;
+    }
+
+    private void collect(String name, SortedMap<String, String> files) {
+        Path file = path.resolve(name);
+        if (isKeyFile(name)) {
+            text(file).ifPresent(content -> files.put(name, content));
+        } else if (name.chars().filter(each -> each == '/').count() < 2 && Files.isDirectory(file)) {
+            children(file).forEach(child -> collect(name + "/" + child.getFileName(), files));
+        }
+    }
+
+    /** Returns the file versions that were last synchronized, for {@link #restore}. */
+    public Set<String> synced() {
+        return text(path.resolve(SYNCED)).orElse("").lines().collect(Collectors.toSet());
+    }
+
+    /** Records that the backend has this bundle. */
+    public void markSynced(KeyBundle bundle) {
+        String lines = bundle.files().entrySet().stream()
+                .map(file -> version(bundle, file.getKey(), file.getValue()) + "\n")
+                .collect(Collectors.joining());
+        if (!text(path.resolve(SYNCED)).orElse("").equals(lines)) {
+            write(SYNCED, lines);
+        }
+    }
+
+    /**
+     * Updates the files from a bundle. A file that was never synchronized is copied to {@code replaced-keys} before it is overwritten.
+     *
+     * @param synced the result of {@link #synced} from before the bundle was read
+     * @param locked whether the caller holds the state lock. Otherwise a local change may belong to a running apply, and it is kept.
+     * @return warnings for the user
+     */
+    public List<String> restore(KeyBundle bundle, Set<String> synced, boolean locked) {
+        SortedMap<String, String> local = read();
+        Stream.Builder<String> warnings = Stream.builder();
+        bundle.files().forEach((name, content) -> {
+            String present = local.get(name);
+            if (present == null) {
+                write(name, content);
+            } else if (!present.equals(content) && (locked || !synced.contains(version(bundle, name, content)))) {
+                if (!synced.contains(version(bundle, name, present))) {
+                    String copy =
+                            "replaced-keys/" + name + "." + digest(present).substring(0, 8);
+                    write(copy, present);
+                    warnings.add(path.resolve(name) + " differed from the one stored with the state and was replaced."
+                            + " The previous file is " + path.resolve(copy) + ".");
+                }
+                write(name, content);
+            }
+        });
+        local.forEach((name, content) -> {
+            if (!bundle.files().containsKey(name) && synced.contains(version(bundle, name, content))) {
+                delete(path.resolve(name));
+            }
+        });
+        markSynced(bundle);
+        return warnings.build().toList();
+    }
+
+    private static String version(KeyBundle bundle, String name, String content) {
+        return digest(bundle.lineage() + "\n" + name + "\n" + content);
+    }
+
+    private static String digest(String text) {
+        return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Commands that take no lock may restore at the same time, so each writes through a temporary file of its own. */
+    private void write(String name, String content) {
+        Path file = path.resolve(name);
+        Path directory = file.resolveSibling("");
+        Path temporary = file.resolveSibling("." + UUID.randomUUID());
+        try {
+            if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                Files.createDirectories(
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            } else {
+                Files.createDirectories(directory);
+            }
+            GeneratedKeys.keepOutOfGit(path);
+            AtomicFile.write(temporary, content.getBytes(StandardCharsets.UTF_8));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.forceFolderOf(file);
+        } catch (IOException failed) {
+            throw failure("write", file, failed);
+        }
+    }
+
+    private void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException failed) {
+            throw failure("delete", file, failed);
+        }
+        Path directory = file.getParent();
+        if (directory != null && !directory.equals(path) && children(directory).isEmpty()) {
+            delete(directory);
+        }
+    }
+
+    private static Optional<String> text(Path file) {
+        try {
+            return Optional.of(Files.readString(file));
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        } catch (IOException failed) {
+            throw failure("read", file, failed);
+        }
+    }
+
+    private static List<Path> children(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        } catch (NoSuchFileException removedMeanwhile) {
+            return List.of();
+        } catch (IOException failed) {
+            throw failure("list", directory, failed);
+        }
+    }
+
+    private static UncheckedIOException failure(String verb, Path file, IOException cause) {
+        return new UncheckedIOException("Cannot " + verb + " " + file + ": " + cause.getMessage(), cause);
+    }
+}

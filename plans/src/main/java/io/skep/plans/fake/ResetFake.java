@@ -1,0 +1,25 @@
+package io.skep.plans.fake;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+
+/** Takes everything off that was set. */
+record ResetFake(Address address, Address target, String called) implements Step {
+
+    @Override
+    public String title() {
+        return "Strip " + address;
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        FakeConnection fleet = (FakeConnection) world.connect(FakeFleet.HOST);
+        Command command = Command.changing("strip", called, world.ownership().lineage());
+        fleet.run(command);
+        return Entries.NONE;
+    }
+}

@@ -1,0 +1,6 @@
+package io.skep.plans.hcl.syntax;
+
+import io.skep.plans.text.SourceRange;
+
+/** {@code source.name}. */
+public record GetAttribute(Expression source, String name, SourceRange nameRange, SourceRange range) implements Expression {}

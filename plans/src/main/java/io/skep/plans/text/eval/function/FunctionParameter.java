@@ -1,0 +1,4 @@
+package io.skep.plans.text.eval.function;
+
+/** A parameter of a function. */
+record FunctionParameter(String name, ParameterType kind) {}

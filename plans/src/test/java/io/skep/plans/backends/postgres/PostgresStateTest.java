@@ -1,0 +1,112 @@
+package io.skep.plans.backends.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.plans.backends.remote.CuttingProxy;
+import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.RemoteBackendAdapter;
+import io.skep.plans.core.model.ResourceTypes;
+import io.skep.plans.core.state.Journal;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.state.StateLock;
+import io.skep.plans.core.store.Backend;
+import io.skep.plans.core.store.BackendStateStore;
+import io.skep.plans.core.store.StateCodec;
+import io.skep.plans.core.store.StateStoreContract;
+import io.skep.plans.failure.StateLockedException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("lab")
+class PostgresStateTest extends StateStoreContract {
+    private static PostgresServer server;
+    private static int states;
+
+    private String state = "";
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = PostgresServer.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.stop();
+    }
+
+    @BeforeEach
+    void another() {
+        state = "shop " + states++;
+    }
+
+    @Override
+    protected Backend shelf() {
+        return shelf(server.port());
+    }
+
+    private Backend shelf(int port) {
+        PostgresSettings settings = new PostgresSettings("postgresql://127.0.0.1:" + port + "/postgres", "skep", state);
+        Map<String, String> environment = Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD);
+        return new RemoteBackendAdapter(new PostgresBackend(settings, environment), new EagerPace());
+    }
+
+    @Test
+    void an_answer_that_was_lost_and_a_refused_connection_change_nothing() throws Exception {
+        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
+            BackendStateStore distant =
+                    new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            State begun = distant.begin("shop", "lineage");
+            Journal journal = distant.open(begun, "shop", "plan");
+            for (int number = 0; number < 6; number++) {
+                proxy.loseAnswer();
+                proxy.refuse(number % 3);
+                journal.append(List.of(new JournalEntry.Closed("round " + number)));
+            }
+
+            assertThat(proxy.lost()).isEqualTo(6);
+            assertThat(shelf().read("journal-1.jsonl").orElseThrow()).asString().hasLineCount(7);
+        }
+    }
+
+    @Test
+    void a_frozen_holder_keeps_others_out_until_its_connection_ends() throws Exception {
+        try (CuttingProxy proxy = new CuttingProxy(server.port())) {
+            BackendStateStore frozen = new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
+            try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {
+                pace.pause(LEASE.plusSeconds(1));
+                assertThatThrownBy(() -> store().lock("apply", Duration.ZERO)).isInstanceOf(StateLockedException.class);
+                proxy.cutAll();
+                store().lock("apply", Duration.ofMinutes(5)).close();
+            }
+        }
+    }
+
+    @Test
+    void the_owner_of_a_prepared_schema_needs_no_privilege_on_the_database() throws Exception {
+        PostgresSettings settings =
+                new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/postgres", "prepared", state);
+        PostgresSession admin = new PostgresSession(
+                settings, PostgresSettings.properties(Map.of("PGUSER", "bee", "PGPASSWORD", PostgresServer.PASSWORD)));
+        admin.done(connection -> {
+            try (Statement statement = connection.createStatement()) {
+                return statement.execute(
+                        "CREATE USER deploy PASSWORD 'fixture'; CREATE SCHEMA prepared AUTHORIZATION deploy");
+            }
+        });
+        admin.close();
+        PostgresBackend depot = new PostgresBackend(settings, Map.of("PGUSER", "deploy", "PGPASSWORD", "fixture"));
+
+        assertThat(depot.add("state-0.json", new byte[0])).isTrue();
+        depot.clear();
+        assertThat(depot.names("")).isEmpty();
+    }
+}

@@ -1,0 +1,32 @@
+package io.skep.plans.backends.s3;
+
+import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.RemoteBackendAdapter;
+import io.skep.plans.backends.remote.Web;
+import io.skep.plans.core.store.Backend;
+import io.skep.plans.core.store.BackendContract;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+class BucketShelfTest extends BackendContract {
+    private StrictBucket bucket;
+
+    @BeforeEach
+    void start() throws IOException {
+        bucket = new StrictBucket();
+    }
+
+    @AfterEach
+    void stop() {
+        bucket.close();
+    }
+
+    @Override
+    protected Backend shelf() {
+        EagerPace pace = new EagerPace();
+        return new RemoteBackendAdapter(
+                new S3Backend(bucket.settings(), StrictBucket.CREDENTIALS, new Web(Duration.ofSeconds(20)), pace), pace);
+    }
+}

@@ -1,0 +1,37 @@
+package io.skep.plans.backends.s3;
+
+import io.skep.plans.backends.remote.Program;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.util.Optional;
+
+/** Moto's imitation of S3, which looks at no signature. */
+record MotoServer(Process process, int port) {
+
+    static MotoServer start() throws IOException, InterruptedException {
+        int port = Program.freePort();
+        Process process = new ProcessBuilder(System.getProperty("skep.home") + "/bin/moto.sh", Integer.toString(port))
+                .redirectErrorStream(true)
+                .redirectOutput(Files.createTempFile("moto", ".log").toFile())
+                .start();
+        try {
+            Program.awaitListening(port, process);
+        } catch (IllegalStateException failed) {
+            throw new IllegalStateException(
+                    "Moto did not start; to see why and how to get it, type: bin/moto.sh " + port, failed);
+        }
+        return new MotoServer(process, port);
+    }
+
+    S3Settings settings(String bucket, int throughPort) {
+        URI address = URI.create("http://127.0.0.1:" + throughPort);
+        return new S3Settings(bucket, "shop", "eu-west-1", Optional.of(address));
+    }
+
+    void stop() throws InterruptedException {
+
+        process.descendants().forEach(ProcessHandle::destroy);
+        Program.end(process);
+    }
+}

@@ -1,0 +1,48 @@
+package io.skep.plans.backends.s3;
+
+import io.skep.plans.backends.remote.EagerPace;
+import io.skep.plans.backends.remote.RemoteBackendAdapter;
+import io.skep.plans.backends.remote.Web;
+import io.skep.plans.core.store.Backend;
+import io.skep.plans.core.store.StateStoreContract;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+
+@Tag("lab")
+class MotoStateTest extends StateStoreContract {
+    private static MotoServer server;
+    private static int buckets;
+
+    private String bucket = "";
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = MotoServer.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.stop();
+    }
+
+    @BeforeEach
+    void another() throws IOException {
+        bucket = "states-" + buckets++;
+        MotoTest.make(server, bucket);
+    }
+
+    @Override
+    protected Backend shelf() {
+        EagerPace eager = new EagerPace();
+        S3Credentials credentials = new S3Credentials("id", "secret", Optional.empty());
+        return new RemoteBackendAdapter(
+                new S3Backend(
+                        server.settings(bucket, server.port()), credentials, new Web(Duration.ofSeconds(20)), eager),
+                eager);
+    }
+}

@@ -1,5 +1,0 @@
-/** Docker Engine from the packages of Alpine Linux. */
-@NullMarked
-package io.skep.provision.engine.alpine;
-
-import org.jspecify.annotations.NullMarked;

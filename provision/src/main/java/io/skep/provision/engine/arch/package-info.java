@@ -1,5 +1,0 @@
-/** Docker Engine from the packages of Arch Linux. */
-@NullMarked
-package io.skep.provision.engine.arch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Docker Engine from an archive of its programs, for any Linux with systemd. */
-@NullMarked
-package io.skep.provision.engine.binaries;
-
-import org.jspecify.annotations.NullMarked;

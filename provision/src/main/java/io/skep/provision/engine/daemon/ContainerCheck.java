@@ -1,0 +1,68 @@
+package io.skep.provision.engine.daemon;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Starts a container to prove that an engine can. The image is built from the host's own shell, so no registry is needed. The container and the
+ * image are removed afterwards, and also beforehand, in case an earlier check was killed.
+ */
+public final class ContainerCheck {
+
+    /** The check could not be run, which says nothing about the engine. */
+    private static final int INCONCLUSIVE = 3;
+
+    private static final String SCRIPT = """
+            name=skep-container-check
+            export DOCKER_CONTENT_TRUST=0
+            for program in tar ldd; do
+              command -v $program > /dev/null || { echo "the host has no $program"; exit 3; }
+            done
+            clean() {
+              timeout 30 docker rm -fv $name
+              timeout 30 docker rmi -f $name
+            } > /dev/null 2>&1
+            trap clean EXIT
+            trap 'exit 1' HUP INT TERM PIPE
+            clean
+            files=$(ldd /bin/sh 2> /dev/null | grep -o '/[^ ]*' | grep -v ':$' | sort -u)
+            said=$(tar -chf - /bin/sh $files 2> /dev/null | timeout 60 docker import - $name 2>&1) &&
+              said=$(timeout 60 docker run --name $name "$@" $name /bin/sh -c : 2>&1 < /dev/null) && exit 0
+            echo "${said:-the container failed or timed out with exit status $?}"
+            case $said in *'authorization denied by plugin'*) exit 3 ;; esac
+            exit 1
+            """;
+
+    public static final Command COMMAND = command(List.of());
+
+    private ContainerCheck() {}
+
+    /** The check with further options of {@code docker run}. */
+    static Command command(List<String> options) {
+        Stream<String> words = Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), options.stream());
+        return Command.changing(words.toArray(String[]::new)).within(Duration.ofMinutes(5));
+    }
+
+    /** Why the engine starts no container; empty if it starts one. */
+    public static Optional<String> failure(EngineHost host, List<String> options)
+            throws RemoteException, InterruptedException {
+        CommandResult output = host.connection().run(command(options));
+        String reason = output.out()
+                .lines()
+                .filter(line -> !line.isBlank() && !line.contains("docker run --help") && !line.contains("level=error"))
+                .map(line -> line.replaceFirst("^(docker: )?(Error response from daemon: )?", "")
+                        .replaceFirst("\\.$", ""))
+                .collect(Collectors.joining("; "));
+        if (output.exit() == INCONCLUSIVE) {
+            host.world().say("warning: cannot check that " + host.name() + " starts containers: " + reason);
+            return Optional.empty();
+        }
+        return output.ok() ? Optional.empty() : Optional.of(reason);
+    }
+}

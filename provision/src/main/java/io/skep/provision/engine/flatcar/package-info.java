@@ -1,5 +1,0 @@
-/** Docker Engine as a part of Flatcar Container Linux. */
-@NullMarked
-package io.skep.provision.engine.flatcar;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Docker Engine from the packages of Debian and Ubuntu themselves. */
+@NullMarked
+package io.skep.provision.engine.installer.debian;
+
+import org.jspecify.annotations.NullMarked;

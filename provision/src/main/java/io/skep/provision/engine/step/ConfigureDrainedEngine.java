@@ -1,0 +1,51 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.daemon.ContainerCheck;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.EngineOutputs;
+import io.skep.provision.engine.daemon.EngineStatus;
+import java.util.List;
+
+/**
+ * {@link ConfigureEngine} on a node that the plan has drained. If the new settings are rolled back and the engine works again, this step succeeds
+ * and leaves the reason in its outputs. The node's steps then reactivate the node and fail with that reason, so it does not stay drained.
+ */
+public record ConfigureDrainedEngine(Address address, Entries spec, Entries dropped, boolean renews) implements Step {
+
+    public ConfigureEngine configuration() {
+        return new ConfigureEngine(address, spec, dropped, renews);
+    }
+
+    @Override
+    public Address target() {
+        return configuration().target();
+    }
+
+    @Override
+    public String title() {
+        return configuration().title();
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        try {
+            return configuration().run(world);
+        } catch (UserError failed) {
+            EngineHost host = EngineHost.of(world, address);
+            EngineStatus status = host.status();
+            if (!status.works()
+                    || status.pending()
+                    || ContainerCheck.failure(host, List.of()).isPresent()) {
+                throw failed;
+            }
+            return host.outputs().with(EngineOutputs.HELD_BACK, Values.text(String.valueOf(failed.getMessage())));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.skep.provision.engine.step;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.format.Sha256;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.archive.ImageArchive;
+import io.skep.provision.bundle.BundlePart;
+import io.skep.provision.bundle.LocalFile;
+import io.skep.provision.engine.daemon.EngineHost;
+import io.skep.provision.engine.daemon.PresentImages;
+import io.skep.provision.engine.installer.UploadedFile;
+import io.skep.provision.engine.spec.EngineSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Loads image archives into an engine that has not all of their images: copied to the host, loaded, removed there. */
+public record PreloadImages(Address address, Entries spec) implements Step {
+
+    private static final String FOLDER = "/var/lib/skep/archives";
+    private static final Duration LIMIT = Duration.ofMinutes(30);
+
+    @Override
+    public Address target() {
+        return address.as("host");
+    }
+
+    @Override
+    public String title() {
+        return "Load image archives on " + address.label();
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        EngineHost host = EngineHost.of(world, address);
+        for (String archive : Values.textsOf(world.resolve(spec), EngineSpec.PRELOAD)) {
+            try (LocalFile file = LocalFile.open(world.folder(), archive)) {
+                load(host, file);
+            } catch (IOException failed) {
+                throw new UserError(
+                        host.name() + ": cannot preload " + world.folder().resolve(archive) + ": "
+                                + failed.getMessage(),
+                        failed);
+            }
+        }
+        return Entries.NONE;
+    }
+
+    private static void load(EngineHost host, LocalFile file)
+            throws IOException, RemoteException, InterruptedException {
+        ImageArchive archive = file.images();
+        if (PresentImages.of(host.connection(), host.status()).all(archive)) {
+            return;
+        }
+        file.check();
+        String there = FOLDER + "/" + label(archive) + ".tar";
+        Optional<String> sum = file.inside().map(inside -> inside.part().sha256());
+        if (sum.isEmpty() || !UploadedFile.arrived(host, there, sum.get())) {
+            host.world().say("copying " + file.name() + ", " + BundlePart.megabytes(Files.size(file.path())));
+            host.connection().upload(file.path(), there);
+        }
+        host.world().say("loading " + file.name());
+        CommandResult loaded =
+                host.connection().runDetached(host.world().stepId() + "-" + label(archive), loading(there), _ -> {});
+        if (!loaded.ok()) {
+            throw new RemoteException(host.name() + ": cannot load " + file.shown() + ": " + last(loaded.out()), false);
+        }
+        if (!PresentImages.of(host.connection(), host.status()).all(archive)) {
+            throw new RemoteException(
+                    host.name() + ": the engine loaded " + file.shown() + " and does not have all of its images",
+                    false);
+        }
+    }
+
+    /** Loads an archive and removes it, whether it could be loaded or not. */
+    public static Command loading(String path) {
+        return Command.changing(
+                        "sh", "-c", "docker load -q -i " + path + "; status=$?; rm -f " + path + "; exit $status")
+                .within(LIMIT);
+    }
+
+    /** A name for what is in an archive, the same for the same images under the same tags; it goes into commands as it is. */
+    private static String label(ImageArchive archive) {
+        byte[] images = archive.images().toString().getBytes(StandardCharsets.UTF_8);
+        return Sha256.hex(images).substring(0, 12);
+    }
+
+    private static String last(String printed) {
+        List<String> lines = printed.lines().filter(line -> !line.isBlank()).toList();
+        return lines.isEmpty() ? "no reason was given" : lines.getLast().strip();
+    }
+}

@@ -1,5 +1,0 @@
-/** Docker Engine from the packages of SUSE and openSUSE. */
-@NullMarked
-package io.skep.provision.engine.suse;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package io.skep.provision.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.provision.fake.FakeHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class PreflightChecksTest {
+
+    private static final Address HOST = Address.of("host", "a");
+
+    @Test
+    void a_file_system_is_grave_only_for_a_storage_driver_that_does_not_work_on_it() {
+        assertThat(found(Entries.NONE))
+                .extracting(Finding::what)
+                .containsExactly("the engine's files would be on nfs4, where overlay2 does not work");
+        assertThat(found(storage("overlay2"))).hasSize(1).allMatch(Finding::fatal);
+        assertThat(found(storage("vfs"))).isEmpty();
+    }
+
+    /** What is said of a host that gets its first engine, with its files on NFS. */
+    private static List<Finding> found(Entries engine) {
+        Address address = HOST.as("engine");
+        Resource resource = new Resource(address, engine, new TreeSet<>(), "main.hcl:1:1");
+        TreeSet<Address> hosts = new TreeSet<>(List.of(HOST));
+        CheckedHost look = new CheckedHost("a", new FakeHost(), HostInspection.parse("type nfs4\n", Duration.ZERO), List.of());
+        return new PreflightChecks(
+                        new HostRequirements(new TreeMap<>(Map.of(address, resource))),
+                        new AffectedHosts(hosts, hosts, new TreeSet<>(), new TreeSet<>()),
+                        new TreeMap<>(Map.of(HOST, look)))
+                .ofEach();
+    }
+
+    private static Entries storage(String driver) {
+        return Entries.NONE.with("storage_driver", Values.text(driver));
+    }
+}

@@ -1,0 +1,149 @@
+package io.skep.provision.engine.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.remote.Command;
+import io.skep.plans.remote.CommandResult;
+import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.remote.RemoteStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * All that was sent to a host and what it answered, in order, as text: written down beside a real host, and played back in its place, where
+ * anything that is sent otherwise fails the test. In the text {@code $} stands before what was sent, {@code >} and {@code !} before what was printed
+ * on either stream, {@code =} before the exit status. A script that was sent before is named by its number.
+ */
+public final class Transcript implements Connection {
+
+    /** These two use no package tool and are not in the text. Beside a real host they run there; in playback they find a tidy, working host. */
+    private static final Set<String> UNRECORDED = Set.of(HostSetup.COMMAND.line(), ContainerCheck.COMMAND.line());
+
+    private final Optional<Connection> host;
+    private final Deque<String> recorded;
+    private final List<String> scripts = new ArrayList<>();
+    private final StringBuilder text = new StringBuilder();
+
+    private interface Act {
+        CommandResult on(Connection host) throws RemoteException, InterruptedException;
+    }
+
+    private Transcript(Optional<Connection> host, String recorded) {
+        this.host = host;
+        this.recorded = new ArrayDeque<>(recorded.isEmpty() ? List.of() : List.of(recorded.split("\n\n")));
+    }
+
+    /** One that is written as the host is used. */
+    public static Transcript beside(Connection host) {
+        return new Transcript(Optional.of(host), "");
+    }
+
+    /** One that answers as the text says. */
+    public static Transcript playing(String text) {
+        return new Transcript(Optional.empty(), text);
+    }
+
+    /** What has happened so far. */
+    public String text() {
+        return text.toString();
+    }
+
+    @Override
+    public CommandResult look(Command command) throws RemoteException, InterruptedException {
+        return exchange(command.line(), real -> real.look(command));
+    }
+
+    @Override
+    public CommandResult run(Command command) throws RemoteException, InterruptedException {
+        return exchange(command.line(), real -> real.run(command));
+    }
+
+    @Override
+    public CommandResult runDetached(String id, Command command, Consumer<String> lines)
+            throws RemoteException, InterruptedException {
+        CommandResult output = exchange("(detached) " + command.line(), real -> real.runDetached(id, command, _ -> {}));
+        output.out().lines().forEach(lines);
+        return output;
+    }
+
+    @Override
+    public Optional<byte[]> download(String path) throws RemoteException, InterruptedException {
+        CommandResult output = exchange(
+                "(read) " + path,
+                real -> real.download(path)
+                        .map(bytes -> new CommandResult(0, new String(bytes, StandardCharsets.UTF_8), ""))
+                        .orElse(new CommandResult(1, "", "")));
+        return Optional.of(output).filter(CommandResult::ok).map(file -> file.out().getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException {
+        exchange("(write) " + path + " " + mode + "\n" + new String(content, StandardCharsets.UTF_8), real -> {
+            real.upload(content, path, mode);
+            return new CommandResult(0, "", "");
+        });
+    }
+
+    @Override
+    public void upload(Path file, String path) {
+        throw new UnsupportedOperationException("a transcript has no room for files of any size");
+    }
+
+    @Override
+    public RemoteStream dial(String socketPath) {
+        throw new UnsupportedOperationException("a transcript has no sockets");
+    }
+
+    private CommandResult exchange(String sent, Act act) throws RemoteException, InterruptedException {
+        if (UNRECORDED.contains(sent)) {
+            return host.isPresent() ? act.on(host.get()) : new CommandResult(0, "", "");
+        }
+        String asked = marked("$", named(sent));
+        CommandResult output = host.isPresent() ? act.on(host.get()) : played(asked);
+        text.append(asked)
+                .append(marked(">", output.out()))
+                .append(marked("!", output.err()))
+                .append("= " + output.exit() + "\n\n");
+        return output;
+    }
+
+    private String named(String sent) {
+        if (!sent.contains("\n")) {
+            return sent;
+        } else if (scripts.contains(sent)) {
+            return "(script " + (scripts.indexOf(sent) + 1) + " again)";
+        }
+        scripts.add(sent);
+        return "(script " + scripts.size() + ") " + sent;
+    }
+
+    private CommandResult played(String asked) {
+        String next = recorded.isEmpty() ? "" : recorded.removeFirst();
+        assertThat(asked)
+                .as("what is sent; where that is meant to change, record anew as docs/systems.md says")
+                .isEqualTo(marked("$", part(next, "$")));
+        return new CommandResult(Integer.parseInt(part(next, "=").strip()), part(next, ">"), part(next, "!"));
+    }
+
+    private static String marked(String mark, String lines) {
+        return lines.lines()
+                .map(line -> line.isEmpty() ? mark + "\n" : mark + " " + line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String part(String exchange, String mark) {
+        return exchange.lines()
+                .filter(line -> line.startsWith(mark))
+                .map(line -> line.substring(Math.min(2, line.length())) + "\n")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,43 @@
+package io.skep.swarm.cluster;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.plans.core.model.Resource;
+import io.skep.plans.resource.Address;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.manager.Cluster;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How services log that do not say it: the block {@code log} of the swarm's block, which has the attributes of a service's. Engines take
+ * defaults for tasks and keep nothing of them, so each of these services is given it as its own.
+ */
+public final class DefaultLogging {
+
+    /** The name of the block, here and in services. */
+    static final String BLOCK = "log";
+
+    static final Schema SCHEMA = Schema.of(
+            required("driver", new Type.Text(), "The log driver of services that have no log block."),
+            defaulted("options", new Type.MapOf(new Type.Text(), false), Entries.NONE, "Options of the log driver."));
+
+    private DefaultLogging() {}
+
+    /** Puts it into the services that are without. */
+    public static void complete(Map<Address, Resource> resources) {
+        Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
+                .map(swarm -> Values.entriesOf(swarm.spec(), BLOCK))
+                .orElse(Entries.NONE);
+        if (!log.entries().isEmpty()) {
+            resources.replaceAll((address, resource) -> address.kind().equals("service")
+                            && !resource.spec().entries().containsKey(BLOCK)
+                    ? resource.with(resource.spec().with(BLOCK, log))
+                    : resource);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.document.OwnerLabels;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.LeaveCheck;
+import io.skep.swarm.manager.Membership;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Ends a swarm that was begun on a host which never became a recorded node. Where every node has left already, or the host
+ * is gone or in another swarm, there is nothing to do.
+ */
+public record DissolveSwarm(Address address) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "End the swarm";
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        end(world);
+        // A swarm that is begun after this one must not be looked for under its id.
+        return Entries.of(Map.of(
+                Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING));
+    }
+
+    private void end(ApplyContext world) throws RemoteException, InterruptedException {
+        Optional<Address> host =
+                Values.textOf(world.outputs(address), Cluster.FIRST_MANAGER).map(Address::parse);
+        if (host.isEmpty() || world.seen(host.get()) instanceof Observed.Absent) {
+            return;
+        }
+        Optional<Membership> membership = LeaveCheck.membership(world, host.get());
+        if (membership.isPresent() && ours(world, membership.get())) {
+            leave(HostEngines.act(world, host.get()), host.get());
+        }
+    }
+
+    private boolean ours(ApplyContext world, Membership membership) {
+        return membership.manager()
+                && Cluster.id(world).filter(membership.clusterId()::equals).isPresent()
+                && OwnerLabels.foreign(
+                                membership.cluster().path("Spec").path("Labels"),
+                                world.ownership(),
+                                world.outputs(address),
+                                Cluster.ID,
+                                membership.clusterId())
+                        .isEmpty();
+    }
+
+    private static void leave(EngineApi engine, Address host) throws RemoteException, InterruptedException {
+        int nodes = engine.list(ApiPath.to("/nodes")).size();
+        int services = engine.list(ApiPath.to("/services")).size();
+        if (nodes > 1 || services > 0) {
+            throw new RemoteException(
+                    "Refused to end the swarm on " + ObjectNames.shown(host) + ": it still has " + nodes + " nodes and "
+                            + services + " services. Remove them first (docker node rm, docker service rm)",
+                    false);
+        }
+        engine.post(ApiPath.to("/swarm/leave").with("force", "true"));
+    }
+}

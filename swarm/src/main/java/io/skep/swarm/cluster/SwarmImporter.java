@@ -1,0 +1,45 @@
+package io.skep.swarm.cluster;
+
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.core.model.RefreshTarget;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.AdoptedResource;
+import io.skep.swarm.document.NonDefaultValues;
+import io.skep.swarm.document.UnsupportedFields;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.Membership;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The settings of a live swarm as a topology would ask for them; pure. */
+public final class SwarmImporter {
+
+    private SwarmImporter() {}
+
+    /** What a manager says of its swarm. */
+    public static AdoptedResource of(Membership manager) {
+        RefreshTarget anything = new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
+        Entries seen = SwarmDocument.seen(manager.cluster(), anything).with("rotate", Value.NOTHING);
+        Entries body = new NonDefaultValues(usual()).of(SwarmSchema.SCHEMA, seen);
+        List<String> unsaid = UnsupportedFields.fields(
+                manager.cluster().path("Spec"),
+                SwarmDocument.patch(EngineJson.object(), seen, Entries.NONE, new Ownership("", "")),
+                Set.of("/Name"));
+        return new AdoptedResource(Cluster.ADDRESS, SwarmSchema.SCHEMA, body, manager.clusterId(), unsaid);
+    }
+
+    private static Map<String, Value> usual() {
+        TreeMap<String, Value> usual = new TreeMap<>();
+        SwarmSetting.ALL.forEach(setting -> usual.put(setting.name(), setting.usual()));
+        usual.put("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
+        usual.put("subnet_size", Values.number(24));
+        usual.put("data_path_port", Values.number(4789));
+        return usual;
+    }
+}

@@ -1,0 +1,164 @@
+package io.skep.swarm.compose;
+
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.compose.yaml.YamlNode.Items;
+import io.skep.swarm.compose.yaml.YamlNode.Kind;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import io.skep.swarm.compose.yaml.YamlNumber;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Normalizes an interpolated Compose model: booleans and numbers get one spelling, and empty settings are removed. */
+public final class ComposeValues {
+
+    static final Set<String> BOOLEANS = Set.of(
+            "attachable",
+            "create_host_path",
+            "disable",
+            "enable_ipv4",
+            "enable_ipv6",
+            "external",
+            "init",
+            "internal",
+            "nocopy",
+            "oom_kill_disable",
+            "privileged",
+            "read_only",
+            "required",
+            "stdin_open",
+            "tty");
+
+    /** The mappings of free-form strings. */
+    static final Set<String> DICTIONARIES = Set.of("driver_opts", "environment", "labels", "options", "sysctls");
+
+    /** The mappings from names that users choose to settings. */
+    private static final Set<String> NAMED = Set.of("networks", "ulimits");
+
+    /** The keys whose content a swarm does not use, or that hold addresses. */
+    private static final Set<String> UNCHANGED = Set.of(
+            "annotations",
+            "aux_addresses",
+            "build",
+            "depends_on",
+            "develop",
+            "extra_hosts",
+            "models",
+            "post_start",
+            "pre_stop",
+            "provider",
+            "storage_opt");
+
+    /** The settings for which an empty string, as an unset variable leaves it, selects the default. */
+    private static final Set<String> DEFAULT_IF_EMPTY = Set.of(
+            "condition",
+            "cpus",
+            "driver",
+            "endpoint_mode",
+            "failure_action",
+            "gid",
+            "isolation",
+            "mode",
+            "name",
+            "propagation",
+            "protocol",
+            "subnet",
+            "target",
+            "template_driver",
+            "uid");
+
+    private final Diagnostics problems;
+    private final DeployDifferences differences;
+
+    public ComposeValues(Diagnostics problems, DeployDifferences differences) {
+        this.problems = problems;
+        this.differences = differences;
+    }
+
+    public Mapping normalize(Mapping model) {
+        return map(model, (key, section) -> key.startsWith("x-") ? section : named(section));
+    }
+
+    private YamlNode named(YamlNode value) {
+        return value instanceof Mapping all ? map(all, (_, each) -> setting("", each)) : value;
+    }
+
+    private YamlNode setting(String key, YamlNode value) {
+        if (key.startsWith("x-") || UNCHANGED.contains(key)) {
+            return value;
+        }
+        if (DICTIONARIES.contains(key)) {
+            if (value instanceof Mapping dictionary) {
+                dictionary.entries().values().forEach(entry -> warnIfRewritten(entry.value()));
+            }
+            return value;
+        }
+        return switch (value) {
+            case Mapping mapping when NAMED.contains(key) -> named(mapping);
+            case Mapping mapping -> map(withoutEmpty(mapping), this::setting);
+            case Items list ->
+                new Items(list.items().stream().map(item -> setting(key, item)).toList(), list.range());
+            case Scalar scalar when BOOLEANS.contains(key) && scalar.kind() == Kind.TEXT -> bool(key, scalar);
+            // The spelling of a file mode decides whether it gets a warning.
+            case Scalar scalar -> scalar.kind() == Kind.NUMBER && !key.equals("mode") ? decimal(scalar) : scalar;
+        };
+    }
+
+    private static Mapping map(Mapping mapping, BiFunction<String, YamlNode, YamlNode> change) {
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>();
+        mapping.entries()
+                .forEach((key, entry) -> entries.put(key, new Entry(entry.place(), change.apply(key, entry.value()))));
+        return new Mapping(entries, mapping.range());
+    }
+
+    private static Mapping withoutEmpty(Mapping mapping) {
+        SequencedMap<String, Entry> entries = new LinkedHashMap<>(mapping.entries());
+        entries.keySet()
+                .removeIf(key -> DEFAULT_IF_EMPTY.contains(key)
+                        && mapping.text(key).filter(String::isEmpty).isPresent());
+        return new Mapping(entries, mapping.range());
+    }
+
+    private static Scalar decimal(Scalar scalar) {
+        return YamlNumber.parse(scalar.text())
+                .filter(YamlNumber::integer)
+                .map(number -> new Scalar(number.asDockerText(), Kind.NUMBER, scalar.range()))
+                .orElse(scalar);
+    }
+
+    private void warnIfRewritten(YamlNode value) {
+        if (!(value instanceof Scalar scalar)) {
+            return;
+        }
+        String advice = ". Put the value in quotes for the same result in both.";
+        if (scalar.kind() == Kind.TIMESTAMP) {
+            differences.warn(
+                    "skep keeps this value as typed, while docker stack deploy rewrites it as a timestamp" + advice,
+                    scalar.range());
+        } else if (scalar.kind() == Kind.NUMBER) {
+            YamlNumber.parse(scalar.text())
+                    .map(YamlNumber::asDockerText)
+                    .filter(text -> !text.equals(scalar.text()))
+                    .ifPresent(text -> differences.warn(
+                            "skep keeps this value as typed, while docker stack deploy reads it as the number " + text
+                                    + advice,
+                            scalar.range()));
+        }
+    }
+
+    private Scalar bool(String key, Scalar scalar) {
+        return switch (scalar.text().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "y", "on" -> new Scalar("true", Kind.TRUTH, scalar.range());
+            case "false", "no", "n", "off" -> new Scalar("false", Kind.TRUTH, scalar.range());
+            default -> {
+                problems.error("Invalid Compose file", "\"" + key + "\" must be true or false.", scalar.range());
+                yield scalar;
+            }
+        };
+    }
+}

@@ -1,0 +1,220 @@
+package io.skep.swarm.compose;
+
+import io.skep.swarm.compose.Interpolation.Wrong;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Files of variables: {@code .env} and those of {@code env_file}. A line is {@code NAME=text}, with {@code export} before it or not;
+ * text in single quotes is taken as it is, else variables are filled in; {@code #} begins a comment. A name alone takes its value
+ * from around. Pure.
+ */
+public final class EnvFile {
+
+    private static final Pattern BEGINNING =
+            Pattern.compile("[ \\t]*(?:export[ \\t]+)?([^\\s=:]+)[ \\t]*(?:[=:][ \\t]*)?");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
+
+    /**
+     * The content of a file.
+     *
+     * @param unsetLines the lines that refer to a variable that is not set
+     * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads differently
+     * @param inherited the variables whose last line is their name alone
+     * @param expanded the names that values refer to
+     */
+    public record Parsed(
+            SequencedMap<String, String> variables,
+            Set<Integer> unsetLines,
+            Set<Integer> interpretedLines,
+            Set<String> inherited,
+            Set<String> expanded) {}
+
+    private static final int MAX_VARIABLES = 100_000;
+
+    private final String text;
+    private final Function<String, Optional<String>> around;
+    private final SequencedMap<String, String> found = new LinkedHashMap<>();
+    private final Set<Integer> unsetLines = new TreeSet<>();
+    private final Set<Integer> interpretedLines = new TreeSet<>();
+    private final Set<String> inherited = new TreeSet<>();
+    private final Set<String> expanded = new TreeSet<>();
+    private final Function<String, Optional<String>> earlier;
+    private long length;
+    private int at;
+    private int lineNumber = 1;
+
+    private EnvFile(
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier) {
+        this.text = text.replace("\r\n", "\n");
+        this.around = around;
+        this.earlier = earlier;
+    }
+
+    /**
+     * The variables of a file, in its order. Fails with a sentence that names a line and no value.
+     *
+     * @param earlier the variables of the files before this one, which values may refer to
+     */
+    static Parsed read(
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier)
+            throws Wrong {
+        return new EnvFile(text, around, earlier).parse(false);
+    }
+
+    /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
+    static Parsed raw(String text, Function<String, Optional<String>> around) throws Wrong {
+        return new EnvFile(text, around, _ -> Optional.empty()).parse(true);
+    }
+
+    private Parsed parse(boolean raw) throws Wrong {
+        while (at < text.length()) {
+            int start = at;
+            int end = endOfLine(at);
+            String line = text.substring(at, end).stripLeading();
+            if (line.isEmpty() || line.startsWith("#")) {
+                at = end + 1;
+            } else if (raw) {
+                rawLine(line);
+                at = end + 1;
+            } else {
+                line(line, end);
+            }
+            if (found.size() > MAX_VARIABLES) {
+                throw new Wrong("A file may hold at most 100,000 variables.");
+            }
+            for (int index = start; index < Math.min(at, text.length()); index++) {
+                lineNumber += text.charAt(index) == '\n' ? 1 : 0;
+            }
+        }
+        return new Parsed(found, unsetLines, interpretedLines, inherited, expanded);
+    }
+
+    private void rawLine(String line) throws Wrong {
+        int equals = line.indexOf('=');
+        if (equals == 0) {
+            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+        }
+        if (equals < 0) {
+            inherit(line.strip());
+        } else {
+            set(line.substring(0, equals), line.substring(equals + 1));
+        }
+    }
+
+    private void inherit(String name) {
+        around.apply(name).ifPresent(value -> {
+            found.put(name, value);
+            inherited.add(name);
+        });
+    }
+
+    private void set(String name, String value) {
+        found.put(name, value);
+        inherited.remove(name);
+    }
+
+    private void line(String line, int end) throws Wrong {
+        Matcher beginning = BEGINNING.matcher(text).region(at, end);
+        if (!beginning.lookingAt()) {
+            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+        }
+        String name = beginning.group(1);
+        String written = beginning.group();
+        at = beginning.end();
+        if (written.indexOf('=') < 0 && written.indexOf(':') < 0) {
+            if (at < end) {
+                throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+            }
+            inherit(name);
+        } else {
+            String value = value(end);
+            set(name, value);
+            if (!line.equals(name + "=" + value)) {
+                interpretedLines.add(lineNumber);
+            }
+        }
+        at = endOfLine(at) + 1;
+    }
+
+    private String value(int end) throws Wrong {
+        char first = at < end ? text.charAt(at) : '\n';
+        if (first == '\'' || first == '"') {
+            int close = closing(first);
+            String inner = text.substring(at + 1, close);
+            String rest = text.substring(close + 1, endOfLine(close)).strip();
+            if (!rest.isEmpty() && !rest.startsWith("#")) {
+                if (close > end) {
+                    throw new Wrong(
+                            "The quoted value that starts on line " + lineNumber + " is followed by more text.");
+                }
+                return text.substring(at, end);
+            }
+            at = close + 1;
+            return first == '\'' ? inner : filled(unescaped(inner));
+        }
+        String plain = text.substring(at, end);
+        int comment = plain.indexOf(" #");
+        return filled((comment < 0 ? plain : plain.substring(0, comment)).strip());
+    }
+
+    private int closing(char quote) throws Wrong {
+        for (int index = at + 1; index < text.length(); index++) {
+            if (text.charAt(index) == '\\' && quote == '"') {
+                index++;
+            } else if (text.charAt(index) == quote) {
+                return index;
+            }
+        }
+        throw new Wrong("A quote on line " + lineNumber + " is not closed.");
+    }
+
+    private String filled(String plain) throws Wrong {
+        Function<String, Optional<String>> all = name -> {
+            expanded.add(name);
+            return around.apply(name)
+                    .or(() -> Optional.ofNullable(found.get(name)))
+                    .or(() -> earlier.apply(name));
+        };
+        String value;
+        try {
+            value = new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
+        } catch (Wrong wrong) {
+            throw new Wrong("Line " + lineNumber + ": " + wrong.words());
+        }
+        length += value.length();
+        if (length > Interpolation.MAX_TOTAL) {
+            throw Interpolation.tooMuch();
+        }
+        return value;
+    }
+
+    private static String unescaped(String inner) {
+        return ESCAPE.matcher(inner)
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        switch (escape.group(1)) {
+                            case "a" -> "\007";
+                            case "b" -> "\b";
+                            case "f" -> "\f";
+                            case "v" -> "\013";
+                            case "n" -> "\n";
+                            case "r" -> "\r";
+                            case "t" -> "\t";
+                            case "$" -> "$$";
+                            case "\"", "\\" -> escape.group(1);
+                            default -> Character.toString(Integer.parseInt(escape.group(1), 8));
+                        }));
+    }
+
+    private int endOfLine(int from) {
+        int end = text.indexOf('\n', from);
+        return end < 0 ? text.length() : end;
+    }
+}

@@ -1,0 +1,40 @@
+package io.skep.swarm.compose;
+
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Source;
+import io.skep.plans.text.value.ValuePrinter;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A variable of {@code .env}.
+ *
+ * @param path of the file, relative to the topology's directory
+ * @param file the content of the file
+ */
+record FileVariable(String path, String file, String name, String text) {
+
+    /** The ways to write a value as it is: in single quotes, in double quotes, without any. */
+    private static final List<String> WAYS =
+            List.of("'([^'\\n]*)'", "\"([^\"\\\\$\\n]*)\"", "([^'\"#$\\s](?:[^\\n$#]*[^\\n$#\\s])?)");
+
+    /** Where apply reads the value again; empty if that takes more than reading a line, as other variables are filled in. */
+    Optional<Source> again() {
+        return WAYS.stream()
+                .map(way -> "(?m)^[ \\t]*(?:export[ \\t]+)?"
+                        + name.replaceAll("[\\p{Punct}&&[^_.-]]", "\\\\$0").replace(".", "[.]") + "[ \\t]*[=:][ \\t]*"
+                        + way + "[ \\t\\r]*$")
+                .filter(pattern -> first(pattern, file).filter(text::equals).isPresent())
+                .findFirst()
+                .map(pattern -> new Source(
+                        "sensitive(regex(" + ValuePrinter.quoted(pattern) + ", file(" + ValuePrinter.quoted(path) + "))[0])",
+                        Entries.NONE));
+    }
+
+    private static Optional<String> first(String pattern, String file) {
+        Matcher found = Pattern.compile(pattern).matcher(file);
+        return found.find() ? Optional.of(found.group(1)) : Optional.empty();
+    }
+}

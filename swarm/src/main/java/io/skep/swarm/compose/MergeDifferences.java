@@ -1,0 +1,190 @@
+package io.skep.swarm.compose;
+
+import io.skep.plans.text.SourceRange;
+import io.skep.swarm.compose.yaml.YamlNode;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the places where {@code docker stack deploy} does not merge two files as the Compose Specification says. */
+record MergeDifferences(DeployDifferences differences) {
+
+    /** The settings for which Docker cannot distinguish zero from "not set". */
+    private static final Set<String> AMOUNTS = Set.of(
+            "delay",
+            "interval",
+            "max_failure_ratio",
+            "max_replicas_per_node",
+            "memory",
+            "monitor",
+            "oom_score_adj",
+            "pids",
+            "start_interval",
+            "start_period",
+            "stop_grace_period",
+            "timeout",
+            "window");
+
+    private static final Pattern ZERO = Pattern.compile("0+(\\.0*)?[a-zA-Z]*");
+    private static final Pattern FALSE = Pattern.compile("(?i)false|no|n|off");
+
+    void check(Mapping earlier, Mapping later) {
+        later.mapping("services").entries().forEach((name, entry) -> {
+            if (earlier.mapping("services").get(name).orElse(null) instanceof Mapping before
+                    && entry.value() instanceof Mapping after) {
+                differences.merged(name);
+                settings(before, after);
+                logging(before.mapping("logging"), after.mapping("logging"));
+                networks(before, after);
+                environment(before, after);
+                files("secrets", before, after);
+                files("configs", before, after);
+            }
+        });
+        for (String section : List.of("networks", "volumes", "secrets", "configs")) {
+            later.mapping(section)
+                    .entries()
+                    .forEach(
+                            (name, entry) -> definition(earlier.mapping(section).mapping(name), entry));
+        }
+    }
+
+    private void settings(Mapping earlier, Mapping later) {
+        later.entries().forEach((key, entry) -> {
+            YamlNode before = earlier.get(key).orElse(null);
+            YamlNode after = entry.value();
+            if (before == null || after.merging() != YamlNode.Merging.USUAL || key.startsWith("x-")) {
+                return;
+            }
+            if (before instanceof Mapping one && after instanceof Mapping other) {
+                if (!ComposeValues.DICTIONARIES.contains(key)) {
+                    settings(one, other);
+                }
+            } else if (isEmpty(key, after) && !isEmpty(key, before)) {
+                warn(
+                        "skep applies this value",
+                        "keeps that of the earlier file when the later is false, zero or empty",
+                        entry.place());
+            } else if (key.equals("test") && !YamlNode.nothing(after)) {
+                warn("skep replaces the earlier file's test", "appends this one to it", entry.place());
+            }
+        });
+    }
+
+    private static boolean isEmpty(String key, YamlNode value) {
+        if (value instanceof YamlNode.Items list) {
+            return list.items().isEmpty() && (key.equals("command") || key.equals("entrypoint"));
+        }
+        return YamlNode.text(value)
+                .filter(text -> text.isEmpty()
+                        || (ComposeValues.BOOLEANS.contains(key)
+                                && FALSE.matcher(text).matches())
+                        || (AMOUNTS.contains(key) && ZERO.matcher(text).matches()))
+                .isPresent();
+    }
+
+    private void environment(Mapping earlier, Mapping later) {
+        if (earlier.get("environment").map(ComposeMerger::dictionary).orElse(null) instanceof Mapping before
+                && later.get("environment").map(ComposeMerger::dictionary).orElse(null) instanceof Mapping after) {
+            after.entries().forEach((name, entry) -> {
+                if (!before.text(name).orElse("").isEmpty()) {
+                    differences.overrides(entry.place());
+                }
+            });
+        }
+    }
+
+    private void logging(Mapping earlier, Mapping later) {
+        if (!earlier.entries().isEmpty()
+                && earlier.get("options").isEmpty()
+                && later.get("options").isPresent()
+                && ComposeMerger.sameDriver(earlier, later)) {
+            warn("skep applies these options", "drops them, because the earlier file has none", later.place("options"));
+        }
+    }
+
+    private void networks(Mapping earlier, Mapping later) {
+        ComposeMerger.networks(later).forEach((name, entry) -> {
+            Mapping before = earlier.mapping("networks").mapping(name);
+            if (later.get("networks").isEmpty()
+                    || earlier.mapping("networks").get(name).isEmpty()) {
+                return;
+            }
+            Mapping after = later.mapping("networks").mapping(name);
+            if (!aliases(after).containsAll(aliases(before))
+                    || before.get("driver_opts").isPresent()
+                    || after.get("driver_opts").isPresent()) {
+                warn(
+                        "skep merges the aliases and options of both files for this network",
+                        "uses those of one file",
+                        entry.place());
+            }
+        });
+    }
+
+    private static List<String> aliases(Mapping attachment) {
+        return attachment.get("aliases").map(YamlNode::texts).orElse(List.of());
+    }
+
+    /** Docker keeps one entry per source; the specification keeps one per target. */
+    private void files(String key, Mapping earlier, Mapping later) {
+        List<YamlNode> all = ComposeMerger.of(only(earlier, key), only(later, key), "services.service")
+                .get(key)
+                .map(YamlNode::items)
+                .orElse(List.of());
+        Set<String> sources = new HashSet<>();
+        for (YamlNode item : all) {
+            Optional<String> source = item instanceof Mapping mapping ? mapping.text("source") : YamlNode.text(item);
+            if (source.isPresent() && !sources.add(source.get())) {
+                warn(
+                        "skep mounts \"" + source.get() + "\" at each of its targets",
+                        "keeps only the last one when it merges files",
+                        item.range());
+            }
+        }
+    }
+
+    private static Mapping only(Mapping service, String key) {
+        Mapping empty = new Mapping(Map.of(), service.range());
+        return service.get(key).map(value -> empty.with(key, value)).orElse(empty);
+    }
+
+    private void definition(Mapping earlier, Entry entry) {
+        if (entry.value().merging() != YamlNode.Merging.USUAL) {
+            return;
+        }
+        Mapping later = entry.value() instanceof Mapping mapping ? mapping : new Mapping(Map.of(), entry.place());
+        String inherited = earlier.entries().keySet().stream()
+                .filter(key -> !key.startsWith("x-") && (key.equals("name") || !StackNames.external(later)))
+                .filter(key -> earlier.get(key)
+                        .filter(value -> !isOverridden(value, later.get(key)))
+                        .isPresent())
+                .collect(Collectors.joining(", "));
+        if (!inherited.isEmpty()) {
+            warn(
+                    "skep keeps these settings of the earlier file: " + inherited,
+                    "replaces the whole definition",
+                    entry.place());
+        }
+    }
+
+    private static boolean isOverridden(YamlNode earlier, Optional<YamlNode> later) {
+        if (later.isEmpty() || earlier instanceof YamlNode.Scalar) {
+            return later.isPresent();
+        }
+        return ComposeMerger.dictionary(earlier) instanceof Mapping before
+                && ComposeMerger.dictionary(later.get()) instanceof Mapping after
+                && before.entries().entrySet().stream()
+                        .allMatch(each -> isOverridden(each.getValue().value(), after.get(each.getKey())));
+    }
+
+    private void warn(String skep, String docker, SourceRange place) {
+        differences.warn(skep + ", as docker compose does, while docker stack deploy " + docker + ".", place);
+    }
+}

@@ -1,0 +1,102 @@
+package io.skep.swarm.network;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Items;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.DocumentWriter;
+import io.skep.swarm.document.ObservedValues;
+import io.skep.swarm.engineapi.EngineJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** The subnets of a network: as short attributes where there is one, else as blocks {@code pool}; pure. */
+final class AddressPools {
+
+    static final String BLOCK = "pool";
+    /** Addresses that are left alone, by whose they are: engines keep them, swarms do not. */
+    static final String AUXILIARY = "aux_addresses";
+
+    private static final List<String> KEYS = List.of("subnet", "gateway", "ip_range", AUXILIARY);
+
+    private AddressPools() {}
+
+    /** A single block says what the short attributes say. */
+    static Entries settled(Entries body) {
+        List<Entries> blocks = blocks(body);
+        Entries settled = body;
+        if (blocks.size() == 1 && Values.textOf(body, "subnet").isEmpty()) {
+            for (String key : KEYS) {
+                settled = settled.with(key, blocks.getFirst().get(key));
+            }
+        }
+        return blocks.size() < 2 ? settled.with(BLOCK, Value.NOTHING) : settled;
+    }
+
+    /** All pools of a spec, of either spelling; none where the swarm chooses. */
+    static List<Entries> of(Entries spec) {
+        List<Entries> blocks = blocks(spec);
+        if (!blocks.isEmpty()) {
+            return blocks;
+        }
+        Entries single = Entries.NONE;
+        for (String key : KEYS) {
+            single = single.with(key, spec.get(key));
+        }
+        return single.entries().isEmpty() ? List.of() : List.of(single);
+    }
+
+    /** The subnets of a spec that are known and are such. */
+    static List<Cidr> subnets(Entries spec) {
+        return of(spec).stream().flatMap(pool -> cidr(pool, "subnet").stream()).toList();
+    }
+
+    /** The block of addresses under a key of a pool. */
+    static Optional<Cidr> cidr(Entries pool, String key) {
+        return Values.textOf(pool, key).flatMap(Cidr::parse);
+    }
+
+    /** {@code IPAM.Config}. */
+    static ArrayNode written(Entries spec) {
+        ArrayNode documents = EngineJson.array();
+        for (Entries pool : of(spec)) {
+            new DocumentWriter(pool, documents.addObject())
+                    .text("subnet", "Subnet")
+                    .text("gateway", "Gateway")
+                    .text("ip_range", "IPRange")
+                    .map(AUXILIARY, "AuxiliaryAddresses");
+        }
+        return documents;
+    }
+
+    /** One pool as attributes, and all of them as blocks where there are more. */
+    static void read(JsonNode documents, ObservedValues seeing) {
+        List<Entries> pools = new ArrayList<>();
+        for (JsonNode document : documents) {
+            ObservedValues pool = new ObservedValues()
+                    .text("subnet", document.path("Subnet"))
+                    .text("gateway", document.path("Gateway"))
+                    .text("ip_range", document.path("IPRange"));
+            JsonNode auxiliary = document.path("AuxiliaryAddresses");
+            if (!auxiliary.isEmpty()) {
+                pool.map(AUXILIARY, auxiliary);
+            }
+            pools.add(pool.entries());
+        }
+        if (pools.size() == 1) {
+            KEYS.forEach(key -> seeing.put(key, pools.getFirst().get(key)));
+        } else if (!pools.isEmpty()) {
+            seeing.put(BLOCK, new Items(List.copyOf(pools)));
+        }
+    }
+
+    private static List<Entries> blocks(Entries spec) {
+        return Values.itemsOf(spec, BLOCK).stream()
+                .filter(Entries.class::isInstance)
+                .map(Entries.class::cast)
+                .toList();
+    }
+}

@@ -1,0 +1,57 @@
+package io.skep.swarm.network;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is known of the addresses of a network while its plan is made.
+ *
+ * @param chosen whether the topology says them; else the swarm chose them, or will
+ * @param all its subnets; none where the swarm has not chosen yet
+ * @param usable how many IPv4 addresses they have for use
+ */
+public record PlannedSubnets(boolean chosen, List<Cidr> all, long usable) {
+
+    /** Those of an overlay whose addresses the engine hands out itself; empty for any other network. */
+    public static Optional<PlannedSubnets> of(PlanContext planned, Address network) {
+        Entries spec = planned.spec(network).orElse(Entries.NONE);
+        boolean ours = says(spec, "driver", "overlay") && says(spec, "ipam_driver", "default");
+        if (!ours) {
+            return Optional.empty();
+        }
+        List<Entries> pools = AddressPools.of(spec);
+        boolean stays = !(planned.change(network) instanceof Change.Replace);
+        boolean chosen = !pools.isEmpty();
+        if (!chosen && stays && planned.seen(network) instanceof Observed.Present(Entries values, Entries _)) {
+            pools = AddressPools.of(values);
+        }
+        long usable = 0;
+        for (Entries pool : pools) {
+            Optional<Cidr> subnet = AddressPools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
+            if (subnet.isPresent()) {
+                usable += AddressPools.cidr(pool, "ip_range").orElse(subnet.get()).usableOf(subnet.get());
+            }
+        }
+        List<Cidr> all = pools.stream()
+                .flatMap(pool -> AddressPools.cidr(pool, "subnet").stream())
+                .toList();
+        return Optional.of(new PlannedSubnets(chosen, all, usable));
+    }
+
+    /** The IPv4 subnets, for people. */
+    public String shown() {
+        return String.join(
+                " and ",
+                all.stream().filter(each -> !each.isIpv6()).map(Cidr::toString).toList());
+    }
+
+    private static boolean says(Entries spec, String key, String word) {
+        return Values.textOf(spec, key).orElse(word).equals(word);
+    }
+}

@@ -1,0 +1,39 @@
+package io.skep.swarm.network;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.document.ObjectNames;
+import java.util.Optional;
+
+/** Removes what an address had before; the network it has now, if one was made for it, stays. */
+public record RemoveDeposedNetwork(Address address) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Remove network " + ObjectNames.docker(address);
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        Optional<String> kept = Values.textOf(world.outputs(address), NetworkType.ID);
+        return kept.isPresent()
+                ? NetworkRemover.ofLeft(world, address, id -> !id.equals(kept.get()))
+                : NetworkRemover.of(world, address, Networks.formers(world, address)::contains);
+    }
+
+    /** The id of the network that an address has now. */
+    static String present(ApplyContext world, Address address) throws RemoteException {
+        return Values.textOf(world.outputs(address), NetworkType.ID)
+                .orElseThrow(() ->
+                        new RemoteException("It is not known which network of " + address + " is to stay", false));
+    }
+}

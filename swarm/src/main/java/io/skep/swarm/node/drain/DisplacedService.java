@@ -1,0 +1,57 @@
+package io.skep.swarm.node.drain;
+
+import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.node.model.ReplicaStatus;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A replicated service that has running tasks on nodes that are about to be drained. */
+record DisplacedService(ReplicaStatus status, JsonNode spec) {
+
+    static List<DisplacedService> from(EngineReader manager, ReadContext window, Collection<String> nodeIds)
+            throws RemoteException, InterruptedException {
+        List<ReplicaStatus> statuses = ReplicaStatus.of(manager, window);
+        List<DisplacedService> displaced = new ArrayList<>();
+        for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
+            statuses.stream()
+                    .filter(status -> status.id().equals(service.path("ID").asString("")))
+                    .filter(status -> nodeIds.stream().anyMatch(node -> status.on(node) > 0))
+                    .forEach(status -> displaced.add(new DisplacedService(status, service.path("Spec"))));
+        }
+        return displaced;
+    }
+
+    /** Why the service would have fewer tasks if only these nodes were left. */
+    Optional<String> refusal(List<ObjectNode> remaining) {
+        Placement placing = Placement.of(spec);
+        long capacity = placing.most(remaining);
+        return capacity < Math.min(status.total(), status.replicas())
+                ? Optional.of("service " + status.name() + " needs " + status.replicas()
+                        + " tasks, and the other nodes take no more than " + capacity + placing.shown())
+                : Optional.empty();
+    }
+
+    /** Why draining these nodes would stop tasks of the service for good. */
+    Optional<String> loss(Collection<String> nodeIds) {
+        return nodeIds.stream().flatMap(node -> status.lossOn(node).stream()).findFirst();
+    }
+
+    /** Present if its tasks would move to one of these nodes and leave data behind. */
+    Optional<Diagnostic> warning(List<ObjectNode> remaining) {
+        LocalVolumes volumes = LocalVolumes.of(spec);
+        return volumes.isEmpty() || Placement.of(spec).eligible(remaining).isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        volumes.leftBehind("The service " + status.name(), "Draining moves tasks to other nodes."));
+    }
+}

@@ -1,0 +1,31 @@
+package io.skep.swarm.node.membership;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.manager.Managers;
+
+/** Makes both join tokens anew after the last node of a plan has joined, so that those it joined with are worth nothing. */
+public record RotateJoinTokens(Address address) implements Step {
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Make the join tokens anew";
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        ApiPath update =
+                ApiPath.to("/swarm/update").with("rotateWorkerToken", "true").with("rotateManagerToken", "true");
+        Managers.act(world, manager -> manager.revise(ApiPath.to("/swarm"), update, (_, spec) -> spec, _ -> true));
+        return Entries.NONE;
+    }
+}

@@ -1,0 +1,90 @@
+package io.skep.swarm.node.membership;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.EngineJson;
+import io.skep.swarm.manager.Autolock;
+import io.skep.swarm.manager.HostEngines;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.Membership;
+import io.skep.swarm.manager.Patience;
+import io.skep.swarm.node.model.NodeDocument;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Brings a manager whose engine started again in an autolocked swarm the key, and waits until the others reach it. The copy
+ * that somebody kept is tried first, then the key that another manager tells. Nothing is done where it is not locked.
+ */
+public record UnlockNode(Address address) implements Step {
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @Override
+    public Address target() {
+        return address.as("host");
+    }
+
+    @Override
+    public String title() {
+        return "Unlock " + address.label();
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        String id = NodeDocument.requiredId(world, address);
+        EngineApi engine = HostEngines.act(world, address);
+        Membership before = Patience.until(
+                world,
+                LIMIT,
+                address.label() + ": its engine is still starting its swarm part",
+                () -> Optional.of(Membership.of(engine))
+                        .filter(now -> !now.state().equals(Membership.PENDING)));
+        if (before.locked()) {
+            unlock(world, engine);
+        }
+        return Patience.until(
+                world,
+                LIMIT,
+                address.label() + ": it is not reached as a manager",
+                () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))
+                        .filter(entry -> NodeDocument.state(entry).equals("ready"))
+                        .filter(entry -> !NodeDocument.manager(entry) || NodeDocument.reachable(entry))
+                        .map(NodeDocument::outputs));
+    }
+
+    private void unlock(ApplyContext world, EngineApi engine) throws RemoteException, InterruptedException {
+        Optional<String> kept = Autolock.kept(world);
+        if (kept.isPresent() && refusal(engine, kept.get()).isEmpty()) {
+            return;
+        }
+        Optional<EngineError> refused = refusal(engine, Autolock.key(world));
+        if (refused.isPresent()) {
+            throw new RemoteException(
+                    address.label() + ": the swarm's unlock key does not open it ("
+                            + refused.get().words()
+                            + "); the key was made anew while it was away. Put the former one into "
+                            + Autolock.VARIABLE + " and run skep apply; or, to have it leave and join again, type"
+                            + " skep apply -replace='" + address + "'",
+                    false,
+                    refused.get());
+        }
+    }
+
+    /** Tries a key; empty where that may have opened it. */
+    private static Optional<EngineError> refusal(EngineApi engine, String key)
+            throws RemoteException, InterruptedException {
+        try {
+            engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key));
+            return Optional.empty();
+        } catch (EngineError refused) {
+            return refused.retryable() || Membership.of(engine).active() ? Optional.empty() : Optional.of(refused);
+        }
+    }
+}

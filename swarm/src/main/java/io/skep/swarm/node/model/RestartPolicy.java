@@ -1,0 +1,34 @@
+package io.skep.swarm.node.model;
+
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Swarm treats a drained task like one that failed: it starts a replacement only if the service's restart policy allows. */
+final class RestartPolicy {
+    private RestartPolicy() {}
+
+    /**
+     * Why a task that stops is not replaced; empty if it is.
+     *
+     * @param tasks all tasks of the service, including its history
+     */
+    static Optional<String> forbidsReplacing(JsonNode task, List<ObjectNode> tasks) {
+        JsonNode policy = task.path("Spec").path("RestartPolicy");
+        if (policy.path("Condition").asString("").equals("none")) {
+            return Optional.of("its restart condition is \"none\"");
+        }
+        long attempts = policy.path("MaxAttempts").asLong(0);
+        // Attempts within a window expire, so only a limit without one is certain.
+        if (attempts == 0 || policy.path("Window").asLong(0) > 0) {
+            return Optional.empty();
+        }
+        long restarts = tasks.stream()
+                        .filter(other -> other.path("Slot").equals(task.path("Slot"))
+                                && other.path("Spec").equals(task.path("Spec")))
+                        .count()
+                - 1;
+        return restarts >= attempts ? Optional.of("it has used up its max_attempts of " + attempts) : Optional.empty();
+    }
+}

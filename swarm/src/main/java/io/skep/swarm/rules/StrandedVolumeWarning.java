@@ -1,0 +1,84 @@
+package io.skep.swarm.rules;
+
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.OrderRule;
+import io.skep.plans.core.model.PlanContext;
+import io.skep.plans.core.model.StepGraph;
+import io.skep.plans.hcl.diagnostic.Diagnostic;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Observed;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import io.skep.swarm.node.drain.DrainForUpgrade;
+import io.skep.swarm.node.drain.DrainNode;
+import io.skep.swarm.service.placement.LocalVolumes;
+import io.skep.swarm.service.placement.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Warns before a plan separates a service from the data in its local volumes: by moving a task to another node, or by removing a host. A plan does not
+ * know which nodes have held a service's tasks, so every node that the service's constraints allow counts.
+ */
+public final class StrandedVolumeWarning implements OrderRule {
+
+    @Override
+    public String name() {
+        return "VolumesStayBehind";
+    }
+
+    @Override
+    public List<Diagnostic> order(StepGraph graph, PlanContext planned) {
+        SortedSet<Address> drained = Ordering.having(graph, DrainForUpgrade.class);
+        drained.addAll(Ordering.having(graph, DrainNode.class));
+        List<Diagnostic> warnings = new ArrayList<>();
+        for (Address service : drained.isEmpty() ? List.<Address>of() : planned.wanted("service")) {
+            if (planned.seen(service) instanceof Observed.Present running) {
+                warning(planned, service, running.values(), drained).ifPresent(warnings::add);
+            }
+        }
+        return warnings;
+    }
+
+    private static Optional<Diagnostic> warning(
+            PlanContext planned, Address service, Entries running, SortedSet<Address> drained) {
+        LocalVolumes volumes = LocalVolumes.of(running);
+        if (volumes.isEmpty()) {
+            return Optional.empty();
+        }
+        Placement placing = new Placement(Values.textsOf(running, "constraints"), List.of(), 0);
+        List<Address> affected = PlannedNodes.allowed(planned, placing, drained);
+        List<Address> removed = affected.stream()
+                .filter(node -> losesItsHost(planned.change(node.as("host"))))
+                .toList();
+        if (!removed.isEmpty()) {
+            return Optional.of(Diagnostic.warning(
+                            "A volume's data may be lost",
+                            "This plan removes or replaces " + names(removed) + ". " + planned.told(service) + " uses "
+                                    + volumes + ", and loses whatever it has stored there.")
+                    .withHint("Back up that data before you apply."));
+        }
+        SortedSet<Address> nodes = new TreeSet<>(planned.wanted("node"));
+        nodes.addAll(drained);
+        boolean moves = Values.textOf(running, "mode").orElse("replicated").equals("replicated")
+                && !affected.isEmpty()
+                && PlannedNodes.allowed(planned, placing, nodes).size() > 1;
+        return moves
+                ? Optional.of(volumes.leftBehind(planned.told(service), "This plan drains " + names(affected) + "."))
+                : Optional.empty();
+    }
+
+    private static boolean losesItsHost(Change host) {
+        return host instanceof Change.Delete || host instanceof Change.Replace;
+    }
+
+    private static String names(List<Address> nodes) {
+        int shown = 5;
+        String first = nodes.stream().limit(shown).map(Address::label).collect(Collectors.joining(", "));
+        return nodes.size() <= shown ? first : first + " and " + (nodes.size() - shown) + " more";
+    }
+}

@@ -1,0 +1,47 @@
+package io.skep.swarm.secret;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+
+/** What may be written in the blocks {@code secret} and {@code config}. */
+final class ContentSchema {
+    static final String UNKNOWN = "unknown";
+    private static final Type TEXT = new Type.Text();
+
+    private static final Schema CONFIG = Schema.of(
+            optional("value", TEXT, "The content.").replacing(),
+            optional("base64", TEXT, "The content in base64, for binary data.").replacing(),
+            optional("template", TEXT, "The template driver that renders the content for each task: golang.")
+                    .replacing(),
+            defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the object."));
+
+    private static final Schema SECRET = CONFIG.withAttributes(List.of(optional(
+                            UNKNOWN,
+                            new Type.Bool(),
+                            "Marks an imported object whose content skep does not know. It is left unchanged.")
+                    .replacing()))
+            .withBlock(
+                    "driver",
+                    false,
+                    false,
+                    Schema.of(
+                            optional("name", TEXT, "The secret driver plugin that supplies the content.")
+                                    .replacing(),
+                            defaulted("options", new Type.MapOf(TEXT, true), Entries.NONE, "Options for the plugin.")
+                                    .replacing()));
+
+    private ContentSchema() {}
+
+    /** Only secrets have drivers. */
+    static Schema of(ContentKind sort) {
+        return switch (sort) {
+            case SECRET -> SECRET;
+            case CONFIG -> CONFIG;
+        };
+    }
+}

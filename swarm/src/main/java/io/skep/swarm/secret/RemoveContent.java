@@ -1,0 +1,67 @@
+package io.skep.swarm.secret;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.document.ObjectNames;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.manager.Patience;
+import java.time.Duration;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Removes all that bears an address, whichever contents it had. */
+public record RemoveContent(Address address) implements Step {
+
+    /** A service that was just moved to the new one may still be rolled back by its own failure action. */
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @Override
+    public Address target() {
+        return address;
+    }
+
+    @Override
+    public String title() {
+        return "Remove " + address.kind() + " " + ObjectNames.docker(address);
+    }
+
+    @Override
+    public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
+        return removed(world, address, Optional.empty());
+    }
+
+    /** Removes all that bears an address but what has the id that is kept. */
+    static Entries removed(ApplyContext world, Address address, Optional<String> kept)
+            throws RemoteException, InterruptedException {
+        if (Managers.find(world) instanceof Managers.Found.Gone) {
+            return Entries.NONE;
+        }
+        return Patience.until(
+                world,
+                LIMIT,
+                "The " + address.kind() + " " + ObjectNames.docker(address) + " is still used",
+                () -> Managers.once(world, manager -> remove(manager, world, address, kept)));
+    }
+
+    private static Optional<Entries> remove(EngineApi manager, ApplyContext world, Address address, Optional<String> kept)
+            throws RemoteException, InterruptedException {
+        ContentKind sort = ContentKind.of(address);
+        for (ObjectNode each : Contents.ours(manager, address, world)) {
+            String id = Contents.id(each);
+            if (kept.filter(id::equals).isEmpty()) {
+                try {
+                    manager.delete(sort.one(id));
+                } catch (EngineError error) {
+                    throw error.words().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
+                }
+            }
+        }
+        return Optional.of(Entries.NONE);
+    }
+}

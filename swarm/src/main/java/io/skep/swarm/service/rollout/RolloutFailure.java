@@ -1,0 +1,59 @@
+package io.skep.swarm.service.rollout;
+
+import io.skep.plans.apply.ApplyContext;
+import io.skep.plans.remote.ConvergenceException;
+import io.skep.plans.remote.RemoteException;
+import io.skep.swarm.document.ErrorText;
+import io.skep.swarm.engineapi.ApiPath;
+import io.skep.swarm.engineapi.EngineReader;
+import io.skep.swarm.logs.TaskOutput;
+import io.skep.swarm.manager.Managers;
+import io.skep.swarm.service.spec.Services;
+import io.skep.swarm.service.spec.TaskSnapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Explains a rollout that failed with the output of the task that failed last. */
+final class RolloutFailure {
+    private RolloutFailure() {}
+
+    static ConvergenceException of(ApplyContext world, String name, RolloutStatus.Failed verdict) throws InterruptedException {
+        List<String> output;
+        try {
+            output = Managers.once(world, manager -> output(manager, name));
+        } catch (RemoteException failure) {
+            output = List.of("warning: the logs of " + name + " could not be read: " + ErrorText.of(failure));
+        }
+        String advice = output.isEmpty() ? "" : ". For the full logs, run: skep logs " + name;
+        return new ConvergenceException(verdict.why() + advice, verdict.ending(), output);
+    }
+
+    /** After a rollback the task that failed is no longer one of the current spec, so all tasks count. */
+    private static List<String> output(EngineReader manager, String name) throws RemoteException, InterruptedException {
+        Optional<ObjectNode> service = Services.find(manager, name);
+        if (service.isEmpty()) {
+            return List.of();
+        }
+        Optional<ObjectNode> failed = manager
+                .list(ApiPath.to("/tasks")
+                        .filtered(Map.of(
+                                "service", List.of(service.get().path("ID").asString("")))))
+                .stream()
+                .filter(task -> TaskSnapshot.of(task).state().equals("failed"))
+                .max(Comparator.comparingLong(
+                        task -> task.path("Version").path("Index").asLong(0)));
+        if (failed.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines =
+                TaskOutput.tail(manager, service.get(), TaskSnapshot.of(failed.get()).id());
+        List<String> output = new ArrayList<>();
+        output.add("note: the last task of " + name + " to fail printed" + (lines.isEmpty() ? " nothing" : ":"));
+        lines.forEach(line -> output.add("note: | " + line));
+        return output;
+    }
+}

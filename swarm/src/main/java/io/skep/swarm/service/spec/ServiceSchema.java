@@ -1,0 +1,173 @@
+package io.skep.swarm.service.spec;
+
+import static io.skep.plans.schema.Attribute.defaulted;
+import static io.skep.plans.schema.Attribute.optional;
+import static io.skep.plans.schema.Attribute.required;
+
+import io.skep.plans.schema.Attribute;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.schema.Type;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+
+/** What may be written in the block {@code service}. */
+public final class ServiceSchema {
+
+    private static final Type TEXT = new Type.Text();
+    private static final Type WHOLE = new Type.Number(true);
+    private static final Type TIME = new Type.Duration();
+    private static final Type TEXTS = new Type.ListOf(TEXT, true);
+    private static final Value NO_ITEMS = Values.texts(List.of());
+
+    /** Attributes that are one field of the service's spec each. */
+    static final FieldTable FIELDS = ContainerFields.TABLE.and(TaskFields.TABLE);
+
+    private static final Schema NETWORK = Schema.of(
+            required("source", new Type.Reference("network"), "The network to attach: network.NAME."),
+            defaulted(
+                    "aliases",
+                    new Type.ListOf(TEXT, false),
+                    NO_ITEMS,
+                    "Additional DNS names of the service on this network."),
+            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the network's driver."));
+
+    private static final Schema PORT = Schema.of(
+            required("target", WHOLE, "The port the container listens on."),
+            optional("published", WHOLE, "The port published on the nodes. Default: chosen by the swarm."),
+            defaulted("protocol", words("tcp", "udp", "sctp"), Values.text("tcp"), "The protocol."),
+            defaulted(
+                    "mode",
+                    words("ingress", "host"),
+                    Values.text("ingress"),
+                    "ingress publishes on every node through the routing mesh; host only on nodes with a task."));
+
+    private static final Type MODE = new Type.Form("[0-7]{3,4}", "octal digits such as \"0440\"");
+
+    private static Schema file(String kind, String usual) {
+        return Schema.of(
+                required("source", new Type.Reference(kind), "What the file holds: " + kind + ".NAME."),
+                optional("target", TEXT, "Its path in the container; " + usual + " when left out."),
+                defaulted("uid", TEXT, Values.text("0"), "The user ID of the file's owner."),
+                defaulted("gid", TEXT, Values.text("0"), "The file's group ID."),
+                defaulted("mode", MODE, Values.text("0444"), "The file's permissions, in octal."));
+    }
+
+    private static final Schema HEALTH = Schema.of(
+            required("command", TEXTS, "The health check's command. Its first element may be CMD-SHELL or NONE."),
+            optional("interval", TIME, "The time between two checks."),
+            optional("timeout", TIME, "The time one check may take."),
+            optional("retries", WHOLE, "How many consecutive failures make the task unhealthy."),
+            optional("start_period", TIME, "The start-up time during which failures do not count."));
+
+    private static final Schema RESTART = Schema.of(
+            defaulted("condition", words("any", "on-failure", "none"), Values.text("any"), "When a task is replaced."),
+            optional("delay", TIME, "The delay before a task is replaced."),
+            optional("max_attempts", WHOLE, "The maximum number of restarts."),
+            optional("window", TIME, "The period within which max_attempts is counted."));
+
+    private static final Schema LOG = Schema.of(
+            required("driver", TEXT, "The log driver."),
+            defaulted("options", new Type.MapOf(TEXT, false), Entries.NONE, "Options of the log driver."));
+
+    public static final Schema SCHEMA = Schema.of(
+                    required("image", TEXT, "The container image."),
+                    defaulted(
+                            "resolve_image",
+                            new Type.OneOf(ImagePolicy.WORDS),
+                            Values.text("changed"),
+                            "When to resolve the image's tag to a digest: when the image changes, on every plan, or never."),
+                    defaulted(
+                            "registry_auth",
+                            new Type.Bool(),
+                            Values.bool(true),
+                            "Whether to send the registry credentials from Docker's config to the swarm."),
+                    defaulted("env", new Type.MapOf(TEXT, false), Entries.NONE, "Environment variables."),
+                    defaulted(
+                                    "mode",
+                                    words("replicated", "global", "replicated-job", "global-job"),
+                                    Values.text("replicated"),
+                                    "replicated runs a number of tasks, and global one per node. The job modes run tasks to completion.")
+                            .replacing(),
+                    defaulted("replicas", WHOLE, Values.number(1), "How many tasks a replicated service has."),
+                    optional("max_concurrent", WHOLE, "How many tasks of a replicated job run at once. Default: 1.")
+                            .since("1.41"),
+                    defaulted(
+                            "networks",
+                            new Type.ListOf(new Type.Reference("network"), false),
+                            NO_ITEMS,
+                            "The networks to attach."),
+                    defaulted(
+                            "endpoint_mode",
+                            words("vip", "dnsrr"),
+                            Values.text("vip"),
+                            "Whether the service's name resolves to a virtual IP (vip) or to its tasks (dnsrr)."),
+                    defaulted("labels", new Type.MapOf(TEXT, true), Entries.NONE, "Labels of the service."),
+                    defaulted(
+                            "wait",
+                            TIME,
+                            Values.text("5m"),
+                            "How long apply waits for a rollout that makes no progress."))
+            .withAttributes(FIELDS.of(""))
+            .withBlock("port", false, true, PORT)
+            .withBlock("mount", false, true, MountFields.SCHEMA)
+            .withBlock("network", false, true, NETWORK)
+            .withBlock("secret", false, true, file("secret", "/run/secrets/NAME"))
+            .withBlock("config", false, true, file("config", "/NAME"))
+            .withBlock("update", false, false, rollout("pause", "continue", "rollback"))
+            .withBlock("rollback", false, false, rollout("pause", "continue"))
+            .withBlock("restart", false, false, RESTART)
+            .withBlock("health", false, false, HEALTH.withAttributes(FIELDS.of("health")))
+            .withBlock("dns", false, false, fields("dns"))
+            .withBlock(
+                    "resources",
+                    false,
+                    false,
+                    Schema.EMPTY
+                            .withBlock("limits", false, false, fields("resources.limits"))
+                            .withBlock("reservations", false, false, fields("resources.reservations")))
+            .withBlock(
+                    "privileges",
+                    false,
+                    false,
+                    fields("privileges")
+                            .withBlock("seccomp", false, false, fields("privileges.seccomp"))
+                            .withBlock("selinux", false, false, fields("privileges.selinux"))
+                            .withBlock(
+                                    "credential_spec",
+                                    false,
+                                    false,
+                                    fields("privileges.credential_spec")
+                                            .withAttributes(List.of(CredentialSpecMapper.CONFIG))))
+            .withBlock("log", false, false, LOG);
+
+    private ServiceSchema() {}
+
+    private static Schema fields(String block) {
+        return Schema.EMPTY.withAttributes(FIELDS.of(block));
+    }
+
+    private static Schema rollout(String... actions) {
+        List<Attribute> attributes = List.of(
+                defaulted("parallelism", WHOLE, Values.number(1), "How many tasks to update at once; 0 for all."),
+                defaulted("delay", TIME, Values.text("0s"), "The delay between groups of tasks."),
+                defaulted("failure_action", words(actions), Values.text("pause"), "What to do when tasks fail."),
+                defaulted("monitor", TIME, Values.text("5s"), "How long each new task is monitored for failure."),
+                defaulted(
+                        "max_failure_ratio",
+                        new Type.Number(false),
+                        Values.number(0),
+                        "The fraction of tasks that may fail."),
+                defaulted(
+                        "order",
+                        words("stop-first", "start-first"),
+                        Values.text("stop-first"),
+                        "Whether the old task stops before or after the new one starts."));
+        return new Schema(attributes, List.of());
+    }
+
+    private static Type words(String... words) {
+        return new Type.OneOf(List.of(words));
+    }
+}

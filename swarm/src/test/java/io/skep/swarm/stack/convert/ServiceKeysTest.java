@@ -1,0 +1,200 @@
+package io.skep.swarm.stack.convert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.swarm.compose.ComposeSchema;
+import io.skep.swarm.stack.Stacked;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Nothing that the schema of Compose has is dropped in silence. */
+class ServiceKeysTest {
+
+    /** Keys below others, each in angle brackets and in a file where it says something. */
+    private static final String NESTED = """
+            service.deploy | deploy: { <mode: global,> }
+            service.deploy | deploy: { <endpoint_mode: dnsrr,> <replicas: 3,> <labels: { a: b },> }
+            service.deploy.placement | deploy: { placement: { <constraints: [node.role == manager],> <max_replicas_per_node: 2,> } }
+            service.deploy.placement.preferences | deploy: { placement: { preferences: [{ <spread: node.labels.zone,> }] } }
+            service.deploy.resources.limits | deploy: { resources: { limits: { <cpus: 0.5,> <memory: 64M,> <pids: 9,> } } }
+            service.deploy.resources.reservations | deploy: { resources: { reservations: { <cpus: 0.5,> <memory: 64M,> <devices: [{ capabilities: [gpu] }],> } } }
+            service.deploy.resources.reservations.generic_resources.discrete_resource_spec | deploy: { resources: { reservations: { generic_resources: [{ discrete_resource_spec: { <kind: gpu,> <value: 2,> } }] } } }
+            service.deploy.restart_policy | deploy: { restart_policy: { <condition: none,> <delay: 7s,> <max_attempts: 2,> <window: 7s,> } }
+            service.deploy.update_config | deploy: { update_config: { <parallelism: 2,> <delay: 7s,> <failure_action: rollback,> <monitor: 7s,> <max_failure_ratio: 0.1,> <order: start-first,> } }
+            service.deploy.rollback_config | deploy: { rollback_config: { <parallelism: 2,> <delay: 7s,> <failure_action: continue,> <monitor: 7s,> <max_failure_ratio: 0.1,> <order: start-first,> } }
+            service.configs | configs: [{ <source: one,> <target: /a,> <uid: '1',> <gid: '2',> <mode: 0400,> }]
+            service.secrets | secrets: [{ <source: one,> <target: a,> <uid: '1',> <gid: '2',> <mode: 0400,> }]
+            service.credential_spec | credential_spec: { <config: one,> <file: a.json,> <registry: a,> }
+            service.env_file | env_file: [{ <path: a.env,> <format: raw,> }]
+            service.env_file | env_file: [{ path: none.env, <required: false,> }]
+            service.healthcheck | healthcheck: { <test: curl x,> <interval: 7s,> <timeout: 7s,> <retries: 2,> <start_period: 7s,> <start_interval: 7s,> }
+            service.healthcheck | healthcheck: { test: curl x, <disable: true,> }
+            service.logging | logging: { <driver: syslog,> <options: { tag: a },> }
+            service.networks | networks: { front: { <aliases: [www],> <driver_opts: { a: b },> <gw_priority: 1,> <interface_name: eth7,> <priority: 2,> } }
+            service.networks | networks: { front: { <ipv4_address: 10.0.0.5,> <ipv6_address: 'fd00::5',> <link_local_ips: [169.254.8.8],> <mac_address: '02:42:ac:11:65:43',> } }
+            service.ports | ports: [{ <target: 80,> <published: 8080,> <mode: host,> <protocol: udp,> <name: web,> <host_ip: 127.0.0.1,> <app_protocol: http,> }]
+            service.ulimits | ulimits: { nofile: { <soft: 1,> <hard: 2,> } }
+            service.volumes | volumes: [{ <type: bind,> <source: /a,> <target: /b,> <read_only: true,> <consistency: cached,> <image: { subpath: c },> }]
+            service.volumes.bind | volumes: [{ type: bind, source: /a, target: /b, bind: { <propagation: rslave,> <create_host_path: true,> <recursive: disabled,> <selinux: z,> } }]
+            service.volumes.volume | volumes: [{ type: volume, source: data, target: /b, volume: { <labels: { a: b },> <nocopy: true,> <subpath: c,> } }]
+            service.volumes.tmpfs | volumes: [{ type: tmpfs, target: /b, tmpfs: { <size: 1k,> <mode: 0o1777,> } }]
+            network | <attachable: true,> <driver: macvlan,> <driver_opts: { a: b },> <enable_ipv4: false,> <internal: true,> <labels: { a: b },> <name: other,>
+            network | <enable_ipv6: true,> ipam: { config: [{ subnet: 'fd00::/64' }] }
+            network.external | external: { <name: other,> }
+            network.ipam | ipam: { <driver: own,> <options: { a: b },> }
+            network.ipam.config | ipam: { config: [{ <subnet: 10.7.0.0/24,> <gateway: 10.7.0.5,> <ip_range: 10.7.0.128/25,> <aux_addresses: { a: 10.7.0.9 },> }] }
+            volume | <driver: nfs,> <driver_opts: { a: b },> <labels: { a: b },> <name: other,>
+            volume.external | external: { <name: other,> }
+            secret | <file: a.txt,> <labels: { a: b },> <name: other,> <template_driver: golang,>
+            secret | <environment: A,>
+            secret | <driver: vault,> <driver_opts: { a: b },>
+            secret.external | external: { <name: other,> }
+            config | <content: a,> <labels: { a: b },> <name: other,> <template_driver: golang,>
+            config | <environment: A,>
+            config | <file: a.txt,>
+            config.external | external: { <name: other,> }
+            """;
+
+    private static final Pattern KEY = Pattern.compile("<(\\w+):[^>]*>");
+
+    /** A key by its path, with two files between which it is the only difference. */
+    record Nested(String path, String with, String without) {
+        @Override
+        public String toString() {
+            return path;
+        }
+    }
+
+    static List<Nested> nested() {
+        List<Nested> nested = new ArrayList<>();
+        for (String line : NESTED.lines().toList()) {
+            int bar = line.indexOf('|');
+            String path = line.substring(0, bar).strip();
+            Matcher key = KEY.matcher(line);
+            while (key.find()) {
+                // Blanks, so that every other key keeps its place.
+                String without =
+                        line.substring(0, key.start()) + " ".repeat(key.group().length()) + line.substring(key.end());
+                nested.add(new Nested(
+                        path + "." + key.group(1),
+                        file(path, line.substring(bar + 1)),
+                        file(path, without.substring(bar + 1))));
+            }
+        }
+        return nested;
+    }
+
+    private static String file(String path, String marked) {
+        String text = marked.replaceAll("[<>]", " ");
+        String kind = path.split("\\.", -1)[0];
+        if (kind.equals("service")) {
+            return "services:\n  web:\n    image: nginx\n   " + text + "\nnetworks: { front: }\nvolumes: { data: }\n"
+                    + "secrets: { one: { file: a.txt } }\nconfigs: { one: { file: a.txt } }\n";
+        }
+        String used = kind.equals("volume") ? "\"one:/one\"" : "one";
+        return "services: { web: { image: nginx, " + kind + "s: [" + used + "] } }\n" + kind + "s: { one: { " + text
+                + " } }\n";
+    }
+
+    @ParameterizedTest
+    @MethodSource("nested")
+    void a_key_below_another_is_lowered_or_told_as_left_out(Nested key) {
+        Stacked with = stacked(key.with());
+        Stacked without = stacked(key.without());
+        Map<String, Entries> specs = specs(with);
+
+        assertThat(with.problems().hasErrors()).as(with.said().toString()).isFalse();
+        assertThat(specs.equals(specs(without)) && with.said().equals(without.said()))
+                .as("whether it makes no difference")
+                .isFalse();
+    }
+
+    private static Stacked stacked(String compose) {
+        Stacked stacked = Stacked.of(compose);
+        stacked.beside.with("a.txt", "a").with("a.env", "A=\"1\"\n").set("A", "a");
+        return stacked;
+    }
+
+    private static Map<String, Entries> specs(Stacked stacked) {
+        Map<String, Entries> specs = new TreeMap<>();
+        stacked.resources().forEach(each -> specs.put(each.address().toString(), each.spec()));
+        return specs;
+    }
+
+    @Test
+    void every_key_of_a_service_that_the_schema_of_compose_has_is_lowered_or_told_as_left_out() throws IOException {
+        TreeSet<String> all = new TreeSet<>();
+        schema().at("/definitions/service/properties").propertyNames().forEach(all::add);
+        all.remove("extends"); // carried out before anything is lowered
+
+        assertThat(ServiceKeys.known()).containsExactlyElementsOf(all);
+    }
+
+    @Test
+    void every_key_below_another_is_tried() throws IOException {
+        JsonNode schema = schema();
+        TreeSet<String> all = new TreeSet<>();
+        for (String key : ServiceKeys.LOWERED) {
+            String path = "service." + key;
+            all.addAll(innermost(schema, schema.at("/definitions/service/properties/" + key), path));
+            all.remove(path);
+        }
+        for (String kind : List.of("network", "volume", "secret", "config")) {
+            all.addAll(innermost(schema, schema.at("/definitions/" + kind), kind));
+        }
+        List<String> tried = nested().stream().map(Nested::path).toList();
+
+        assertThat(all).allMatch(key -> tried.stream().anyMatch(each -> (key + ".").startsWith(each + ".")));
+        assertThat(tried).allMatch(each -> all.stream().anyMatch(key -> (key + ".").startsWith(each + ".")));
+    }
+
+    private static JsonNode schema() throws IOException {
+        try (InputStream schema = ComposeSchema.class.getResourceAsStream("compose-spec.json")) {
+            return JsonMapper.shared().readTree(Objects.requireNonNull(schema));
+        }
+    }
+
+    /** The paths of what is below a key and has nothing below itself; its own where there is nothing. */
+    private static Set<String> innermost(JsonNode schema, JsonNode key, String path) {
+        TreeSet<String> paths = new TreeSet<>();
+        for (JsonNode form : forms(schema, key)) {
+            form.path("properties")
+                    .properties()
+                    .forEach(each -> paths.addAll(innermost(schema, each.getValue(), path + "." + each.getKey())));
+        }
+        return paths.isEmpty() ? Set.of(path) : paths;
+    }
+
+    /** All that a key may hold: what it refers to, one thing or the other, the items of a list, the values of a map. */
+    private static List<JsonNode> forms(JsonNode schema, JsonNode key) {
+        List<JsonNode> forms = new ArrayList<>(List.of(key));
+        for (int at = 0; at < forms.size(); at++) {
+            JsonNode form = forms.get(at);
+            for (String several : List.of("oneOf", "anyOf", "patternProperties")) {
+                form.path(several).forEach(forms::add);
+            }
+            if (form.has("items")) {
+                forms.add(form.path("items"));
+            }
+            if (form.has("$ref")) {
+                forms.add(schema.at(form.path("$ref").asString("").substring(1)));
+            }
+        }
+        return forms;
+    }
+}
