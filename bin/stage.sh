@@ -53,7 +53,7 @@ create_cache() {
     mkdir "$work/$1"
     "$stage/runtime/bin/java" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching \
         -XX:AOTCacheOutput="$stage/cache/$1.aot" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1 \
-        -cp "$class_path" io.skep.cli.WarmUp "$1" "$home" "$work/$1" >"$work/$1.log" 2>&1 || {
+        -cp "$class_path" io.skep.cli.AotTrainingRun "$1" "$home" "$work/$1" >"$work/$1.log" 2>&1 || {
         tail -n 5 "$work/$1.log" >&2
         say "the start-up cache \"$1\" could not be created: skep works, but starts more slowly"
     }

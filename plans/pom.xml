@@ -69,6 +69,7 @@
             <configuration>
               <classifier>hcl</classifier>
               <includes>
+                <include>io/skep/plans/hcl/**</include>
                 <include>io/skep/plans/text/**</include>
               </includes>
               <archive>

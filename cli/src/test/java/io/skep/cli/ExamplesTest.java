@@ -10,7 +10,7 @@ import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.Planner;
 import io.skep.plans.core.state.State;
 import io.skep.plans.fake.FakePace;

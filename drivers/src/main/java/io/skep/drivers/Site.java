@@ -1,5 +1,7 @@
 package io.skep.drivers;
 
+import io.skep.plans.apply.Window;
+import io.skep.plans.apply.World;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.apply.ReadContext;
@@ -42,5 +44,15 @@ public record Site(Ownership owner, Path folder, Path ownFolder, Entries setting
     /** A path as people write it: {@code ~/} is the home folder, a relative one starts at the topology's folder. */
     public Path path(String written) {
         return new LocalPaths(folder).resolve(written);
+    }
+
+    /** Same as {@link #of(ReadContext, Entries)}, for drivers compiled against the type's former name. */
+    public static Site of(Window context, Entries settings) {
+        return of((ReadContext) context, settings);
+    }
+
+    /** Same as {@link #of(ApplyContext, Entries)}, for drivers compiled against the type's former name. */
+    public static Site of(World context, Entries settings) {
+        return of((ApplyContext) context, settings);
     }
 }

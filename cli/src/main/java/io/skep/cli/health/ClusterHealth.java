@@ -1,5 +1,6 @@
 package io.skep.cli.health;
 
+import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.state.State;
@@ -33,6 +34,14 @@ public record ClusterHealth(State state, ReadContext window) {
     public List<Finding> findings() throws InterruptedException {
         List<Finding> found = new ArrayList<>();
         hosts().forEach(host -> ofHost(host).ifPresent(found::add));
+        state.resources().values().stream()
+                .filter(ResourceState::pending)
+                .forEach(resource -> found.add(new Finding(
+                        true,
+                        "apply",
+                        "",
+                        "an apply has not finished with " + resource.address(),
+                        "Unless that apply is still running, run skep apply again")));
         found.addAll(networking());
         try {
             SwarmStatusReader.of(window).ifPresent(swarm -> found.addAll(ofSwarm(swarm)));

@@ -1,5 +1,7 @@
 package io.skep.cli.operation;
 
+import io.skep.drivers.host.CreateHost;
+
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.report.Reporter;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 record LocalChanges(List<LocalSetup> setups) {
 
     static LocalChanges neededBy(Plan plan) throws InterruptedException {
-        return new LocalChanges(Drivers.localSetupFor(plan));
+        return new LocalChanges(CreateHost.localSetupFor(plan));
     }
 
     void announce(Reporter report) {

@@ -15,7 +15,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.core.plan.OperationPlan;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.refresh.HostAccess;
 import io.skep.plans.core.refresh.RefreshOperation;

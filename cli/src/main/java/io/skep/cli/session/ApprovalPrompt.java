@@ -2,7 +2,7 @@ package io.skep.cli.session;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.UserError;
 import java.io.BufferedReader;
 import java.io.IOException;

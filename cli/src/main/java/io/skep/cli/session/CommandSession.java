@@ -26,7 +26,7 @@ import io.skep.plans.core.model.ValueResolver;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanFile;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;

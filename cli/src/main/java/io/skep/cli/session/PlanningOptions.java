@@ -2,8 +2,8 @@ package io.skep.cli.session;
 
 import io.skep.cli.context.LockOptions;
 import io.skep.cli.context.VariableOptions;
-import io.skep.plans.core.plan.PlanOptions;
-import io.skep.plans.core.plan.PlanOptions.Mode;
+import io.skep.plans.core.model.PlanOptions;
+import io.skep.plans.core.model.PlanOptions.Mode;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Path;
 import java.util.ArrayList;

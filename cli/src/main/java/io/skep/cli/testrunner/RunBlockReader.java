@@ -3,7 +3,7 @@ package io.skep.cli.testrunner;
 import io.skep.cli.testrunner.TestRun.Assertion;
 import io.skep.cli.testrunner.TestRun.Expectation;
 import io.skep.plans.core.config.scope.AllowedNames;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.eval.ExpressionPrinter;

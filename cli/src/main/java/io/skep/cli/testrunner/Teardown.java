@@ -7,7 +7,7 @@ import io.skep.plans.core.config.Directives;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Lifecycle;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;

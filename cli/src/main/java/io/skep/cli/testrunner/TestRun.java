@@ -1,6 +1,6 @@
 package io.skep.cli.testrunner;
 
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.hcl.syntax.Block;
 import io.skep.plans.hcl.syntax.Expression;

@@ -14,7 +14,7 @@ import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.plan.CheckResults;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.runtime.StopSignal;

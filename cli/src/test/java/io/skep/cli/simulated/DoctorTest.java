@@ -75,4 +75,16 @@ class DoctorTest {
         assertThat(left.exit()).as(left.out() + left.err()).isZero();
         assertThat(left.out()).doesNotContain("from a");
     }
+
+    @Test
+    void an_unfinished_apply_is_an_error() throws IOException {
+        Path topology = folder.resolve("main.hcl");
+        Files.writeString(topology, Files.readString(topology).replace("engine {}", "engine { version = \"99.1\" }"));
+        assertThat(skep.type("apply", "-auto-approve").exit()).isNotZero();
+
+        Left left = skep.type("doctor", "-no-ports");
+
+        assertThat(left.exit()).as(left.out() + left.err()).isEqualTo(1);
+        assertThat(left.out()).contains("an apply has not finished with engine.a");
+    }
 }

@@ -25,7 +25,7 @@ import io.skep.plans.core.model.CredentialStore;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.OperationContext;

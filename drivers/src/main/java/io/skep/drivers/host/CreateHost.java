@@ -1,5 +1,29 @@
 package io.skep.drivers.host;
 
+import io.skep.drivers.LocalSetup;
+import io.skep.drivers.digitalocean.DigitalOceanDriver;
+import io.skep.drivers.generic.GenericDriver;
+import io.skep.drivers.lab.LabDriver;
+import io.skep.drivers.machine.MachineDriver;
+import io.skep.drivers.openstack.OpenStackDriver;
+import io.skep.drivers.qemu.QemuDriver;
+import io.skep.drivers.simulated.SimulatedDriver;
+import io.skep.drivers.virtualbox.VirtualBoxDriver;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.plan.PlannedStep;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.schema.Labels;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -32,5 +56,18 @@ public record CreateHost(Address address, String driver, String name, Entries se
         Site site = maker.adopts() ? Site.adopting(world, settings) : Site.of(world, settings);
         Found host = Turns.create(maker, site, tag);
         return HostType.outputsOf(site, name, host);
+    }
+
+    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
+    public static List<LocalSetup> localSetupFor(Plan plan) throws InterruptedException {
+        record Request(String driver, Entries settings) {}
+        Set<Request> checked = new HashSet<>();
+        Set<LocalSetup> needed = new LinkedHashSet<>();
+        for (PlannedStep planned : plan.steps()) {
+            if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
+                needed.addAll(named(host.driver()).localSetup(host.settings()));
+            }
+        }
+        return List.copyOf(needed);
     }
 }

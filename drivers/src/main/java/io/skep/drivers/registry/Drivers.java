@@ -91,16 +91,4 @@ public final class Drivers {
         return names;
     }
 
-    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
-    public static List<LocalSetup> localSetupFor(Plan plan) throws InterruptedException {
-        record Request(String driver, Entries settings) {}
-        Set<Request> checked = new HashSet<>();
-        Set<LocalSetup> needed = new LinkedHashSet<>();
-        for (PlannedStep planned : plan.steps()) {
-            if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
-                needed.addAll(named(host.driver()).localSetup(host.settings()));
-            }
-        }
-        return List.copyOf(needed);
-    }
 }

@@ -1,7 +1,8 @@
 package io.skep.plans.apply;
 
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.Connection;
-import io.skep.plans.remote.ReadOnlyConnection;
+
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
@@ -15,7 +16,7 @@ public interface Hosts {
      *
      * @param outputs the host's newest outputs, secrets in clear: what {@link io.skep.plans.remote.Endpoint#fromOutputs} reads
      */
-    ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException;
+    Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException;
 
     /** A host to act on; waits for one that is still booting. {@code outputs} as in {@link #look}. */
     Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** A host one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
-public interface Connection extends ReadOnlyConnection {
+public interface Connection extends Looking {
 
     /** Runs a short command and gives its output; a non-zero exit is not an exception. Dies with the connection. */
     CommandResult run(Command command) throws RemoteException, InterruptedException;

@@ -18,7 +18,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import io.skep.swarm.compose.yaml.YamlNumber;
 import io.skep.swarm.engineapi.EngineJson;
-import io.skep.swarm.stack.convert.ServiceKeys;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -72,8 +72,12 @@ public final class ComposeSchema {
         }
     }
 
-    /** Reports what does not fit. */
-    public static void check(Mapping model, Diagnostics problems) {
+    /**
+     * Reports each violation of the schema.
+     *
+     * @param serviceKeys the keys to suggest for a misspelled one
+     */
+    public static void check(Mapping model, Set<String> serviceKeys, Diagnostics problems) {
         // Where the schema allows several forms, each of them fails. The error that got furthest names the cause.
         SequencedMap<NodePath, List<Error>> byPath = Read.SCHEMA.validate(json(model)).stream()
                 .sorted(Comparator.comparingInt(
@@ -90,7 +94,7 @@ public final class ComposeSchema {
             for (Error error : causes.isEmpty() && !explained ? List.of(errors.getFirst()) : causes) {
                 SourceRange place = place(model, error);
                 if (reported.add(place)) {
-                    problems.add(diagnostic(error, causes.isEmpty() ? forms(errors) : cause(error), place));
+                    problems.add(diagnostic(error, causes.isEmpty() ? forms(errors) : cause(error), place, serviceKeys));
                 }
             }
         });
@@ -133,7 +137,7 @@ public final class ComposeSchema {
         };
     }
 
-    private static Diagnostic diagnostic(Error error, String cause, SourceRange place) {
+    private static Diagnostic diagnostic(Error error, String cause, SourceRange place, Set<String> serviceKeys) {
         String path = error.getInstanceLocation()
                 .toString()
                 .replaceFirst("^[$/.]+", "")
@@ -145,17 +149,17 @@ public final class ComposeSchema {
                     "The Compose Specification knows no key \"" + key + "\" here"
                             + (path.isEmpty() ? "." : ", in " + path + "."),
                     place);
-            return NameSuggester.hint(key, names()).map(unknown::withHint).orElse(unknown);
+            return NameSuggester.hint(key, names(serviceKeys)).map(unknown::withHint).orElse(unknown);
         }
         return Diagnostic.error(
                 "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", place);
     }
 
     /** The keys of services and of what stands around them. */
-    private static Set<String> names() {
+    private static Set<String> names(Set<String> serviceKeys) {
         TreeSet<String> names =
                 new TreeSet<>(List.of("services", "networks", "volumes", "secrets", "configs", "include"));
-        names.addAll(ServiceKeys.known());
+        names.addAll(serviceKeys);
         return names;
     }
 

@@ -1,5 +1,6 @@
 package io.skep.swarm.stack;
 
+import io.skep.swarm.stack.convert.ServiceKeys;
 import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.config.EvaluatedBlock;
 import io.skep.plans.core.model.Resource;
@@ -105,7 +106,7 @@ public final class StackBlock implements BlockType {
                 asked);
         Mapping files = new ComposeValues(item.problems(), reading.differences())
                 .normalize(new ComposeFiles(reading).model(paths, variables, asked));
-        ComposeSchema.check(files, item.problems());
+        ComposeSchema.check(files, ServiceKeys.known(), item.problems());
         if (!item.problems().hasErrors()
                 && Stream.of("services", "secrets", "configs").noneMatch(files.entries()::containsKey)) {
             item.problems()

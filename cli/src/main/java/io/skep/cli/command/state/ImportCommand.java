@@ -8,7 +8,7 @@ import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.config.Directives.Import;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;

@@ -5,7 +5,7 @@ import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.failure.UserError;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

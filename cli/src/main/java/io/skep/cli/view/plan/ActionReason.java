@@ -2,7 +2,7 @@ package io.skep.cli.view.plan;
 
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.resource.Address;
 import java.util.Map;
 import java.util.Optional;

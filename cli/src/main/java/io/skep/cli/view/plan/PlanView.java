@@ -7,7 +7,7 @@ import io.skep.cli.view.diff.DiffRows;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanMetadata;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.text.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;

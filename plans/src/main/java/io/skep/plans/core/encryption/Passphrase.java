@@ -30,12 +30,17 @@ public final class Passphrase implements KeySource {
     }
 
     Passphrase(String passphrase, Supplier<Argon2> afresh) {
-        if (passphrase.codePointCount(0, passphrase.length()) < SHORTEST) {
+        if (!isLongEnough(passphrase)) {
             throw new UserError("The passphrase for the state is too short: it needs " + SHORTEST
                     + " characters or more. Make one by: openssl rand -base64 24");
         }
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
         this.afresh = afresh;
+    }
+
+    /** Returns whether a passphrase has the minimum length. */
+    public static boolean isLongEnough(String passphrase) {
+        return passphrase.codePointCount(0, passphrase.length()) >= SHORTEST;
     }
 
     @Override

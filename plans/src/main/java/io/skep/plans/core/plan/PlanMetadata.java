@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.config.Directives.Check;
 import io.skep.plans.core.model.Condition;
 import io.skep.plans.core.state.JournalEntry;

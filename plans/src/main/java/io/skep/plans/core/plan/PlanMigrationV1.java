@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.format.FormatMigration;
 import io.skep.plans.core.model.Change;
 import java.util.stream.StreamSupport;

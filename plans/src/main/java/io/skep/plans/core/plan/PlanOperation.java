@@ -1,5 +1,6 @@
 package io.skep.plans.core.plan;
 
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.format.SecretDigest;
 import io.skep.plans.core.model.Resource;

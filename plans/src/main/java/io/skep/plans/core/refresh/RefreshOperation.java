@@ -5,7 +5,7 @@ import io.skep.plans.core.diff.Differ;
 import io.skep.plans.core.diff.Drift;
 import io.skep.plans.core.diff.PlanInputs;
 import io.skep.plans.core.format.SecretDigest;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.refresh.Refresher.Looked;
 import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;

@@ -1,5 +1,7 @@
 package io.skep.plans.core.store;
 
+import java.util.stream.Stream;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.core.config.StateSettings;
 import io.skep.plans.core.config.StateSettings.Encryption;
 import io.skep.plans.core.encryption.KeyProgram;
@@ -8,7 +10,7 @@ import io.skep.plans.core.encryption.Passphrase;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.failure.UserError;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Optional;
 /** From a topology's words and the environment to the keys of its state. */
 public final class EncryptionKeys {
     private static final int SECONDS = 60;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private final Path folder;
     private final Map<String, String> environment;
@@ -32,9 +35,11 @@ public final class EncryptionKeys {
      * SKEP_STATE_PASSPHRASE_FILE}.
      */
     public StateEncryption sealing(Encryption encryption) {
-        Optional<KeySource> key = encryption.key().map(this::source).or(this::fromEnvironment);
-        List<KeySource> fallbacks =
-                encryption.fallbacks().stream().map(this::source).toList();
+        List<KeySource> current = encryption.key().map(this::sources).orElseGet(this::fromEnvironment);
+        Optional<KeySource> key = current.stream().findFirst();
+        List<KeySource> fallbacks = Stream.concat(
+                        current.stream().skip(1), encryption.fallbacks().stream().flatMap(each -> sources(each).stream()))
+                .toList();
         if (key.isEmpty() && encryption.enforced()) {
             throw new UserError("The topology enforces that its state is encrypted, and no key is given. Set"
                     + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or name a key in the block encryption.");
@@ -42,27 +47,37 @@ public final class EncryptionKeys {
         return new StateEncryption(key, fallbacks, key.isEmpty());
     }
 
-    private Optional<KeySource> fromEnvironment() {
+    private List<KeySource> fromEnvironment() {
         return Optional.ofNullable(environment.get("SKEP_STATE_PASSPHRASE"))
                 .filter(text -> !text.isEmpty())
-                .<KeySource>map(Passphrase::new)
+                .map(text -> List.<KeySource>of(new Passphrase(text)))
                 .or(() -> Optional.ofNullable(environment.get("SKEP_STATE_PASSPHRASE_FILE"))
                         .filter(file -> !file.isEmpty())
-                        .map(this::inFile));
+                        .map(this::inFile)).orElse(List.of());
     }
 
-    private KeySource source(StateSettings.Key key) {
+    private List<KeySource> sources(StateSettings.Key key) {
         return switch (key) {
-            case StateSettings.Key.Passphrase passphrase -> new Passphrase(passphrase.text());
+            case StateSettings.Key.Passphrase passphrase -> List.of(new Passphrase(passphrase.text()));
             case StateSettings.Key.PassphraseFile(String file) -> inFile(file);
-            case StateSettings.Key.Program(List<String> words) -> new KeyProgram(words, folder, SECONDS);
+            case StateSettings.Key.Program(List<String> words) -> List.of(new KeyProgram(words, folder, SECONDS));
         };
     }
 
     /** Without the line end that editors put there. */
-    private KeySource inFile(String file) {
+    /**
+     * Returns the passphrase in a file. Earlier releases took a UTF-8 byte order mark as part of the passphrase, so that reading follows as a
+     * fallback; it is the only one if the passphrase is too short without the mark.
+     */
+    private List<KeySource> inFile(String file) {
         try {
-            return new Passphrase(Files.readString(folder.resolve(file)).replaceFirst("\\R\\z", ""));
+            byte[] bytes = UserFiles.bytes(folder.resolve(file));
+            String text = UserFiles.decode(bytes).replaceFirst("\\R\\z", "");
+            if (!new String(bytes, StandardCharsets.UTF_8).startsWith(BYTE_ORDER_MARK)) {
+                return List.of(new Passphrase(text));
+            }
+            KeySource withMark = new Passphrase(BYTE_ORDER_MARK + text);
+            return Passphrase.isLongEnough(text) ? List.of(new Passphrase(text), withMark) : List.of(withMark);
         } catch (IOException failed) {
             throw new UserError("Cannot read the passphrase of the state in " + folder.resolve(file) + ".", failed);
         }

@@ -10,7 +10,7 @@ import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.plan.Plan;
 import io.skep.plans.core.plan.PlanOperation;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlanResult;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.core.runtime.EventListener;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
-import io.skep.plans.core.plan.PlanOptions;
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.plan.PlannedStep;
 import io.skep.plans.core.runtime.Event;
 import io.skep.plans.failure.StalePlanException;

@@ -3,6 +3,7 @@ package io.skep.plans.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.apply.Asked;
 import io.skep.plans.core.apply.Bench;
 import io.skep.plans.core.format.SecretDigest;

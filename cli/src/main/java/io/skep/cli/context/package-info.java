@@ -1,0 +1,5 @@
+/** What every command starts from: streams, environment, working directory, workspace and backend. */
+@NullMarked
+package io.skep.cli.context;
+
+import org.jspecify.annotations.NullMarked;

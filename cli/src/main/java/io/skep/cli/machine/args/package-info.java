@@ -1,0 +1,5 @@
+/** Parses the arguments of docker-machine's commands. */
+@NullMarked
+package io.skep.cli.machine.args;
+
+import org.jspecify.annotations.NullMarked;

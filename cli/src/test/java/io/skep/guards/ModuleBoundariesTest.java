@@ -1,0 +1,105 @@
+package io.skep.guards;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The allowed dependencies: {@code cli -> {drivers, provision, swarm} -> plans}, and the layers inside the modules. */
+class ModuleBoundariesTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"plans", "drivers", "provision", "swarm", "cli"})
+    void every_module_is_checked(String module) {
+        assertThat(OurClasses.ALL).anyMatch(type -> type.getName().startsWith("io.skep." + module));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plans, drivers",
+        "plans, provision",
+        "plans, swarm",
+        "plans, cli",
+        "drivers, provision",
+        "drivers, swarm",
+        "drivers, cli",
+        "provision, drivers",
+        "provision, swarm",
+        "provision, cli",
+        "swarm, drivers",
+        "swarm, provision",
+        "swarm, cli"
+    })
+    void a_module_does_not_depend_on(String module, String other) {
+        forbid("io.skep." + module, "io.skep." + other);
+    }
+
+    @Test
+    void the_core_phases_depend_only_on_earlier_ones() {
+        List<String> phases = List.of("model", "config", "state", "refresh", "plan", "apply");
+        for (int index = 0; index < phases.size(); index++) {
+            for (String later : phases.subList(index + 1, phases.size())) {
+                forbid("io.skep.plans.core." + phases.get(index), "io.skep.plans.core." + later);
+            }
+        }
+    }
+
+    @Test
+    void the_core_does_not_depend_on_a_backend() {
+        forbid("io.skep.plans.core", "io.skep.plans.backends");
+    }
+
+    @Test
+    void no_driver_depends_on_another() {
+        slices().matching("io.skep.drivers.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .ignoreDependency(resideInAPackage("io.skep.drivers.registry"), alwaysTrue())
+                .ignoreDependency(resideInAPackage("io.skep.drivers.host"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(resideInAPackage("io.skep.drivers.rules"), resideInAPackage("io.skep.drivers.registry"))
+                .ignoreDependency(
+                        alwaysTrue(),
+                        resideInAnyPackage("io.skep.drivers.support", "io.skep.drivers.vm", "io.skep.drivers.host"))
+                .check(OurClasses.ALL);
+    }
+
+    @Test
+    void the_hcl_library_depends_on_nothing_else_in_skep() {
+        String[] library = {"io.skep.plans.hcl..", "io.skep.plans.text.."};
+        noClasses()
+                .that()
+                .resideInAnyPackage(library)
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.skep..").and(resideOutsideOfPackages(library)))
+                .check(OurClasses.ALL);
+    }
+
+    @Test
+    void only_the_ssh_package_uses_sshj() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.skep.provision.ssh..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("net.schmizz..", "com.hierynomus..")
+                .check(OurClasses.ALL);
+    }
+
+    private static void forbid(String from, String to) {
+        noClasses()
+                .that()
+                .resideInAPackage(from + "..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(to + "..")
+                .check(OurClasses.ALL);
+    }
+}

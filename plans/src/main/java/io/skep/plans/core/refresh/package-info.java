@@ -1,0 +1,5 @@
+/** Reads the current state of resources, in parallel and without changing anything. */
+@NullMarked
+package io.skep.plans.core.refresh;
+
+import org.jspecify.annotations.NullMarked;

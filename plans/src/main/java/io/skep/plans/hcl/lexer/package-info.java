@@ -1,0 +1,5 @@
+/** Splits HCL into tokens. */
+@NullMarked
+package io.skep.plans.hcl.lexer;
+
+import org.jspecify.annotations.NullMarked;

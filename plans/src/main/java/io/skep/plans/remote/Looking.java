@@ -1,0 +1,4 @@
+package io.skep.plans.remote;
+
+/** The former name of {@link ReadOnlyConnection}, kept because the released API of the simulated fleet returns it. */
+public interface Looking extends ReadOnlyConnection {}

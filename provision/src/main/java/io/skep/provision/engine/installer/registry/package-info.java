@@ -1,0 +1,5 @@
+/** The list of installers, and the choice of one for a host and an engine source. */
+@NullMarked
+package io.skep.provision.engine.installer.registry;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Plan warnings about engines. */
+@NullMarked
+package io.skep.provision.engine.rules;
+
+import org.jspecify.annotations.NullMarked;

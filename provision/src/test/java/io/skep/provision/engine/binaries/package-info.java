@@ -1,4 +1,0 @@
-@NullMarked
-package io.skep.provision.engine.binaries;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.skep.provision.engine.script;
-
-import org.jspecify.annotations.NullMarked;
