@@ -3,7 +3,10 @@ package io.skep.plans.text;
 import java.text.BreakIterator;
 import java.util.Locale;
 
-/** The grapheme column of each char of one line, computed once, so that many positions on a long line stay cheap. */
+/**
+ * Maps each {@code char} of one line to its column in grapheme clusters. The mapping is computed once, so that repeated
+ * lookups on a long line are cheap.
+ */
 public final class GraphemeColumns {
     private final int[] columns;
 
@@ -32,7 +35,10 @@ public final class GraphemeColumns {
         return inLine < columns.length ? columns[inLine] : columns[columns.length - 1] + inLine - columns.length + 1;
     }
 
-    /** The first char of the cluster at a column; the line's length where the line is shorter. */
+    /**
+     * Returns the offset of the first {@code char} of the cluster at a column, or the length of the line if the line is
+     * shorter.
+     */
     public int charOf(int column) {
         for (int index = 0; index < columns.length; index++) {
             if (columns[index] >= column) {

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A text the user wrote and the name they know it by. Turns offsets into positions and gives single lines to show. Immutable and safe
- * for any thread. Lines end with LF, CRLF or the end of the text; a leading byte order mark is not part of the text.
+ * The text and display name of a file that the user wrote. Converts offsets to positions and provides individual lines
+ * for diagnostics. Lines end with LF, CRLF or the end of the text, and a leading byte order mark is removed. Immutable
+ * and thread-safe.
  */
 public final class SourceFile {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
@@ -18,7 +19,7 @@ public final class SourceFile {
     private final BitSet wide;
     private final Map<Integer, GraphemeColumns> columnsOfWideLines = new ConcurrentHashMap<>();
 
-    /** Only a hint, right or wrong: any thread may set it. */
+    /** The line of the most recent lookup. It is only a hint, so any thread may set it without synchronization. */
     private int lastLine;
 
     public SourceFile(String name, String text) {
@@ -36,12 +37,12 @@ public final class SourceFile {
         return text;
     }
 
-    /** How many lines there are; an empty text has one. */
+    /** Returns the number of lines. An empty text has one line. */
     public int lineCount() {
         return lineStarts.length;
     }
 
-    /** The text of a line counted from 1, without its line ending. */
+    /** Returns the text of a line (1-based) without its line ending. */
     public String line(int number) {
         int start = lineStarts[number - 1];
         int end = number < lineStarts.length ? lineStarts[number] - 1 : text.length();
@@ -51,19 +52,22 @@ public final class SourceFile {
         return text.substring(start, end);
     }
 
-    /** The offset of the first char of a line counted from 1. */
+    /** Returns the offset of the first {@code char} of a line (1-based). */
     public int lineStart(int number) {
         return lineStarts[number - 1];
     }
 
-    /** The position of an offset in chars, which may be the length of the text. */
+    /** Returns the position of a {@code char} offset, which may equal the length of the text. */
     public SourcePosition position(int offset) {
         int line = lineOf(offset);
         int inLine = offset - lineStarts[line];
         return new SourcePosition(line + 1, column(line, inLine), offset);
     }
 
-    /** Readers go forward, so an offset is mostly on the line asked for last, or on the next. */
+    /**
+     * Returns the 0-based line of an offset. Parsers move forward, so the line of the previous lookup and the next line
+     * are tried first.
+     */
     private int lineOf(int offset) {
         int line = lastLine;
         if (!isOn(line, offset)) {
@@ -81,7 +85,7 @@ public final class SourceFile {
         return lineStarts[line] <= offset && (line + 1 == lineStarts.length || offset < lineStarts[line + 1]);
     }
 
-    /** The range between two offsets in chars. */
+    /** Returns the range between two {@code char} offsets. */
     public SourceRange range(int start, int end) {
         SourcePosition first = position(start);
         return new SourceRange(name, first, start == end ? first : position(end));
@@ -96,7 +100,10 @@ public final class SourceFile {
                 .column(inLine);
     }
 
-    /** Where lines start; marks those on which chars and columns may differ. */
+    /**
+     * Returns the start offset of each line, and flags the lines with non-ASCII characters, where offsets and columns
+     * may differ.
+     */
     private static int[] findLines(String text, BitSet wide) {
         int[] starts = new int[16 + text.length() / 32];
         int line = 0;

@@ -1,35 +1,35 @@
 package io.skep.plans.text;
 
 /**
- * A stretch of one source file, from {@code start} (included) to {@code end} (excluded). An empty range marks the place between two
- * characters, for instance the end of the file.
+ * A range in one source file, from {@code start} (inclusive) to {@code end} (exclusive). An empty range marks a
+ * position between two characters, such as the end of the file.
  *
- * @param file the {@link SourceFile#name} as the user knows it
+ * @param file the {@link SourceFile#name} that is shown to the user
  */
 public record SourceRange(String file, SourcePosition start, SourcePosition end) {
-    /** The smallest range holding both this one and the other, which must be of the same file. */
+    /** Returns the smallest range that covers this range and the other one, which must be in the same file. */
     public SourceRange to(SourceRange other) {
         SourcePosition first = start.compareTo(other.start) <= 0 ? start : other.start;
         SourcePosition last = end.compareTo(other.end) >= 0 ? end : other.end;
         return new SourceRange(file, first, last);
     }
 
-    /** The empty range just before this one. */
+    /** Returns the empty range at the start of this range. */
     public SourceRange atStart() {
         return new SourceRange(file, start, start);
     }
 
-    /** The empty range just after this one. */
+    /** Returns the empty range at the end of this range. */
     public SourceRange atEnd() {
         return new SourceRange(file, end, end);
     }
 
-    /** True where the other range lies wholly within this one, in the same file. */
+    /** Returns whether the other range is in the same file and lies entirely within this one. */
     public boolean contains(SourceRange other) {
         return file.equals(other.file) && start.compareTo(other.start) <= 0 && end.compareTo(other.end) >= 0;
     }
 
-    /** {@code file:line:column} of the start, the form editors and terminals make clickable. */
+    /** Returns the start as {@code file:line:column}, which editors and terminals turn into a link. */
     @Override
     public String toString() {
         return file + ":" + start.line() + ":" + start.column();

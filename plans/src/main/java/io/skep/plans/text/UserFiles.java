@@ -19,7 +19,7 @@ public final class UserFiles {
     private static final int MAX_MEBIBYTES = 32;
     private static final int MAX_BYTES = MAX_MEBIBYTES << 20;
 
-    /** A file has bytes that are not valid in its encoding. */
+    /** Thrown when a file contains bytes that are not valid in its encoding. */
     public static final class NotText extends MalformedInputException {
         private static final long serialVersionUID = 1;
 
@@ -90,12 +90,12 @@ public final class UserFiles {
         return charset(bytes).decode(content(bytes)).toString();
     }
 
-    /** Whether the content of a file starts with a byte order mark. */
+    /** Returns whether the content of a file starts with a byte order mark. */
     public static boolean hasByteOrderMark(byte[] bytes) {
         return content(bytes).position() > 0;
     }
 
-    /** Says why a file cannot be read, without the name of the file. */
+    /** Returns the reason why a file cannot be read, without the file name. */
     public static String reason(IOException failure) {
         return switch (failure) {
             case NoSuchFileException _ -> "there is no such file";

@@ -1,6 +1,6 @@
 /**
- * Places in files and what is wrong there: source files, positions, ranges and diagnostics, plus their rendering for people. The syntax
- * tree is in {@code syntax}, the HCL reader in {@code hcl}, the YAML and JSON readers in {@code data}. This package depends on none of
+ * Source files, positions and ranges, and the reading and decoding of files that users write. The syntax tree, the
+ * parsers and the diagnostics are in the subpackages of {@code io.skep.plans.hcl}. This package depends on none of
  * them.
  */
 @NullMarked

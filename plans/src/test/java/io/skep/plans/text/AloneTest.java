@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.databind.ObjectMapper;
 
-/** The language works in a jar that holds nothing else of skep: the classes that the build puts into the jar with classifier hcl. */
+/**
+ * Verifies that the HCL library works without the rest of skep, using only the classes that the build puts into the jar
+ * with classifier {@code hcl}.
+ */
 class AloneTest {
     private static final String LIBRARY = "io/skep/plans/text/";
 
@@ -29,7 +32,7 @@ class AloneTest {
     private Path folder;
 
     @Test
-    void a_jar_of_just_the_language_reads_writes_and_lays_out() throws Exception {
+    void the_standalone_jar_reads_writes_and_formats_hcl() throws Exception {
         try (URLClassLoader alone = new URLClassLoader(classPath(jar()), ClassLoader.getPlatformClassLoader())) {
             Class<?> mapper = alone.loadClass("io.skep.plans.text.jackson.HclMapper");
             Object made = mapper.getConstructor().newInstance();
@@ -51,7 +54,7 @@ class AloneTest {
         try (URLClassLoader alone = new URLClassLoader(classPath(jar), ClassLoader.getPlatformClassLoader())) {
             for (String name : names()) {
                 Class<?> each = Class.forName(name, false, alone);
-                // Both resolve every class that the signatures name.
+                // Both calls resolve every class that the signatures refer to.
                 int members = each.getDeclaredMethods().length + each.getDeclaredFields().length;
                 loaded.add(name + " with " + members);
             }

@@ -12,15 +12,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Measures how long 1 MB of HCL takes to parse: the first time in this JVM, and when the JVM knows the code. Run by {@code bench/hcl.sh},
- * never by the build.
+ * Measures the time to parse 1 MB of HCL, both in a cold JVM and after warm-up. Run by {@code bench/hcl.sh}, never by
+ * the build.
  */
 public final class ParseSpeed {
     private static final int ROUNDS = 15;
 
     private ParseSpeed() {}
 
-    /** Wall clock, and the processor time of the thread that parses: what else the machine does falls on the first only. */
+    /**
+     * The wall-clock time and the CPU time of the parsing thread. Other load on the machine affects only the wall-clock
+     * time.
+     */
     private record Took(double wall, double processor) {
         @Override
         public String toString() {
@@ -57,14 +60,14 @@ public final class ParseSpeed {
                         .blocks()
                         .isEmpty()
                 || problems.hasErrors()) {
-            throw new IllegalStateException("the text of the bench is wrong: " + problems.list());
+            throw new IllegalStateException("The benchmark input is invalid: " + problems.list());
         }
     }
 
     private static void format(String text) {
         if (HclFormatter.format(new SourceFile("bench.hcl", text), new Diagnostics())
                 .isEmpty()) {
-            throw new IllegalStateException("the text of the bench is wrong");
+            throw new IllegalStateException("The benchmark input is invalid");
         }
     }
 
@@ -76,7 +79,7 @@ public final class ParseSpeed {
         return new Took((System.nanoTime() - begun) / 1e9, (threads.getCurrentThreadCpuTime() - processor) / 1e9);
     }
 
-    /** Blocks as a careful user writes them, until there are so many bytes. */
+    /** Generates realistic blocks until the text reaches the given size in bytes. */
     private static String text(int bytes) {
         StringBuilder text = new StringBuilder(bytes + 1000);
         int size = 0;

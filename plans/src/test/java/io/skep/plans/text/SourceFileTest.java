@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class SourceFileTest {
     @Test
-    void lines_are_given_without_their_endings() {
+    void returns_lines_without_their_endings() {
         SourceFile file = new SourceFile("f", "one\r\ntwo\n\nfour");
         assertThat(file.lineCount()).isEqualTo(4);
         assertThat(file.line(1)).isEqualTo("one");
@@ -31,7 +31,7 @@ class SourceFileTest {
     }
 
     @Test
-    void a_byte_order_mark_at_the_start_is_no_part_of_the_text() {
+    void strips_a_leading_byte_order_mark() {
         assertThat(new SourceFile("f", "\uFEFFa").text()).isEqualTo("a");
     }
 

@@ -12,19 +12,25 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** YAML needs no quotes around strings, so {@code 20.10} or {@code 0027} is a string if a string is expected. */
+/**
+ * Handles unquoted numbers in YAML files. YAML does not require quotes around strings, so {@code 20.10} or {@code 0027}
+ * is treated as a string where a string is expected.
+ */
 public final class BareNumbers {
 
     private BareNumbers() {}
 
-    /** Returns a number of a YAML file as the string that was typed, if that string fits. Other expressions stay. */
+    /**
+     * Returns a YAML number as a string literal with its original spelling, if the predicate accepts that string.
+     * Returns any other expression unchanged.
+     */
     public static Expression asTyped(Expression expression, Predicate<String> fits) {
         return expression instanceof Literal.Decimal number && isYaml(number) && fits.test(number.written())
                 ? new Literal.Text(number.written(), number.range())
                 : expression;
     }
 
-    /** Rewrites the items of a YAML list, each with its index. Other expressions stay. */
+    /** Rewrites each item of a YAML list, passing its index to the function. Returns any other expression unchanged. */
     public static Expression inItems(Expression expression, BiFunction<Integer, Expression, Expression> rewrite) {
         return expression instanceof TupleConstructor list && isYaml(list)
                 ? new TupleConstructor(
@@ -36,7 +42,10 @@ public final class BareNumbers {
                 : expression;
     }
 
-    /** Rewrites the values of a YAML mapping, each with its key, which is empty if it is computed. Other expressions stay. */
+    /**
+     * Rewrites each value of a YAML mapping, passing its key to the function, or an empty string if the key is
+     * computed. Returns any other expression unchanged.
+     */
     public static Expression inEntries(Expression expression, BiFunction<String, Expression, Expression> rewrite) {
         if (!(expression instanceof ObjectConstructor object && isYaml(object))) {
             return expression;
@@ -53,7 +62,10 @@ public final class BareNumbers {
                 object.range());
     }
 
-    /** For a value without a declared type: warns about each number that loses its spelling when it is used as a string. */
+    /**
+     * Warns about each number in an untyped YAML value that loses its original spelling when it is converted to a
+     * string.
+     */
     public static void warn(Expression expression, Consumer<Diagnostic> report) {
         if (!isYaml(expression)) {
             return;
@@ -66,9 +78,8 @@ public final class BareNumbers {
             String plain = number.value().stripTrailingZeros().toPlainString();
             if (!plain.equals(number.written())) {
                 report.accept(Diagnostic.warning(
-                                "Number is not kept as typed",
-                                number.written() + " has no declared type, so it is the number " + plain
-                                        + ", also where it is used as a string.",
+                                "Number loses its original spelling",
+                                number.written() + " has no declared type, so skep reads it as the number " + plain + ", even where it is used as a string.",
                                 number.range())
                         .withHint("Write \"" + number.written() + "\" in quotes for a string, or " + plain
                                 + " for the number."));

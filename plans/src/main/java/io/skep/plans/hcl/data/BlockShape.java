@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * How a kind of block is written.
+ * Describes the structure of a block type: its labels and its nested block types.
  *
- * @param labels how many labels it has, each a level of mapping in YAML and JSON
- * @param within which blocks its body holds, by its labels
+ * @param labels the number of labels; each label is one level of mapping in YAML and JSON
+ * @param within returns the nested block types for the given label values
  */
 public record BlockShape(int labels, Function<List<String>, BlockShapes> within) {
 
-    /** A block that holds the same blocks whatever its labels are. */
+    /** Returns a shape whose nested block types do not depend on the label values. */
     public static BlockShape of(int labels, BlockShapes inside) {
         return new BlockShape(labels, _ -> inside);
     }
 
-    /** A block with that many labels and no blocks inside. */
+    /** Returns a shape with the given number of labels and no nested blocks. */
     public static BlockShape labels(int labels) {
         return of(labels, BlockShapes.NONE);
     }

@@ -3,16 +3,19 @@ package io.skep.plans.hcl.data;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which names stand for blocks at one level of a topology. YAML and JSON cannot tell a block from an object, so the schema must. */
+/**
+ * Defines which names are block types at one level of a topology. YAML and JSON do not distinguish blocks from objects,
+ * so the schema has to supply this information.
+ */
 @FunctionalInterface
 public interface BlockShapes {
-    /** No blocks at this level. */
+    /** A level that has no block types. */
     BlockShapes NONE = name -> Optional.empty();
 
-    /** The shape of blocks of that name; empty where the name is an attribute or unknown. */
+    /** Returns the shape of the named block type, or empty if the name is an attribute or is unknown. */
     Optional<BlockShape> shape(String name);
 
-    /** Blocks of the names given. */
+    /** Returns a level that has the given block types. */
     static BlockShapes of(Map<String, BlockShape> shapes) {
         Map<String, BlockShape> copy = Map.copyOf(shapes);
         return name -> Optional.ofNullable(copy.get(name));

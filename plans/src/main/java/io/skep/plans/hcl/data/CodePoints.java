@@ -1,9 +1,12 @@
 package io.skep.plans.hcl.data;
 
-/** Turns places counted in code points, as the YAML parser counts, into offsets in chars. */
+/** Converts code point indexes, which the YAML parser reports, to {@code char} offsets. */
 public final class CodePoints {
     private final int length;
-    /** The offset of each code point; empty where there are no surrogate pairs, since then both counts agree. */
+    /**
+     * The {@code char} offset of each code point. Empty if the text has no surrogate pairs, because indexes and offsets
+     * are then equal.
+     */
     private final int[] offsets;
 
     public CodePoints(String text) {

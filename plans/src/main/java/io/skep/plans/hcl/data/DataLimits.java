@@ -1,17 +1,20 @@
 package io.skep.plans.hcl.data;
 
-/** What a topology never reaches, so that hostile input costs neither stack nor memory nor time. */
+/**
+ * Limits on YAML and JSON input. No real topology reaches them; they keep malicious input from exhausting the stack,
+ * memory or CPU time.
+ */
 final class DataLimits {
-    /** Levels of mappings and lists. */
+    /** The maximum nesting depth of mappings and lists. */
     static final int DEPTH = 200;
 
-    /** Values that aliases may add to what is written out. */
+    /** The maximum number of values that expanding YAML aliases may add. */
     static final int ALIASED_VALUES = 50_000;
 
-    /** Values in one file. */
+    /** The maximum number of values in one file. */
     static final int VALUES = 250_000;
 
-    /** Digits of a number, and size of its exponent. */
+    /** The maximum number of digits in a number, and the maximum magnitude of its exponent. */
     static final int DIGITS = 1000;
 
     private DataLimits() {}

@@ -13,17 +13,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads a file of any of the three languages, told apart by its extension: {@code .hcl}, {@code .yaml} or {@code .yml}, {@code .json}.
- * Whatever the language, the outcome is a body of attributes and blocks.
+ * Parses an HCL, YAML or JSON file into a body of attributes and blocks. The file extension selects the syntax: {@code
+ * .hcl}, {@code .yaml}, {@code .yml} or {@code .json}.
  */
 public final class DocumentReader {
     private final BlockShapes shapes;
     private final Diagnostics diagnostics;
 
     /**
-     * A reader for one topology.
+     * Creates a reader for one topology.
      *
-     * @param shapes which names are blocks at the outermost level, for YAML and JSON
+     * @param shapes the top-level block types, which are needed for YAML and JSON
      */
     public DocumentReader(BlockShapes shapes, Diagnostics diagnostics) {
         this.shapes = shapes;
@@ -31,10 +31,10 @@ public final class DocumentReader {
     }
 
     /**
-     * Reads a file.
+     * Reads and parses a file.
      *
-     * @param name how messages call the file
-     * @return empty where nothing of it could be read; that is reported
+     * @param name the file name to show in diagnostics
+     * @return the document, or empty if the file could not be read at all, in which case an error has been reported
      */
     public Optional<Document> read(Path file, String name) {
         byte[] bytes;
@@ -48,12 +48,12 @@ public final class DocumentReader {
         return read(bytes, name);
     }
 
-    /** Reads the content of a file of that name. */
+    /** Decodes and parses the content of a file with the given name. */
     public Optional<Document> read(byte[] bytes, String name) {
         return decode(bytes, name).flatMap(text -> read(new SourceFile(name, text)));
     }
 
-    /** Reads a text in the language its name says. */
+    /** Parses a source file in the syntax that its extension indicates. */
     public Optional<Document> read(SourceFile source) {
         String name = source.name().toLowerCase(Locale.ROOT);
         if (name.endsWith(".hcl")) {
@@ -66,11 +66,11 @@ public final class DocumentReader {
             return Optional.of(readJson(source));
         }
         diagnostics.add(Diagnostic.error(
-                "Unknown file type", source.name() + " ends neither in .hcl nor in .yaml, .yml or .json."));
+                "Unknown file type", source.name() + " must have the extension .hcl, .yaml, .yml or .json."));
         return Optional.empty();
     }
 
-    /** Reads a text as JSON, whatever its name. */
+    /** Parses a source file as JSON, regardless of its extension. */
     public Document readJson(SourceFile source) {
         return withBlocks(JsonReader.read(source, diagnostics));
     }
@@ -87,7 +87,7 @@ public final class DocumentReader {
             SourceFile until = new SourceFile(name, problem.before());
             diagnostics.error(
                     "Not UTF-8",
-                    "The bytes here are no UTF-8 text. Save the file as UTF-8.",
+                    "The bytes at this position are not valid UTF-8. Save the file as UTF-8.",
                     until.range(until.text().length(), until.text().length()));
             return Optional.empty();
         }

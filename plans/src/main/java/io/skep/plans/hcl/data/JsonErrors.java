@@ -6,7 +6,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
 
-/** Says in plain words what the JSON parser did not like. */
+/** Translates Jackson's parse errors into user-facing explanations and source ranges. */
 final class JsonErrors {
     private JsonErrors() {}
 
@@ -18,38 +18,38 @@ final class JsonErrors {
             }
             return message.contains("nesting depth")
                     ? "Values may be nested up to " + DataLimits.DEPTH + " levels deep."
-                    : "A value here is longer than any topology needs.";
+                    : "This value exceeds the maximum supported length.";
         }
         if (message.contains("end-of-input")) {
             return message.contains("Object")
-                    ? "The file ends, but an object is still open: a closing brace \"}\" is missing."
+                    ? "The file ends inside an object. A closing brace \"}\" is missing."
                     : message.contains("Array")
-                            ? "The file ends, but a list is still open: a closing bracket \"]\" is missing."
+                            ? "The file ends inside a list. A closing bracket \"]\" is missing."
                             : "The file ends in the middle of a value.";
         }
         if (message.contains("Unexpected close marker")) {
-            return "This bracket or brace does not close what was opened last.";
+            return "This bracket or brace does not close the most recently opened list or object.";
         }
         if (message.contains("Illegal unquoted character")) {
             return "The string is not closed before the end of its line. Write \"\\n\" for a line break in a string.";
         }
         if (message.contains("(''' (code 39)")) {
-            return "JSON strings stand in double quotes (\"), not in single ones.";
+            return "JSON strings must be enclosed in double quotes (\"), not single quotes.";
         }
         if (message.contains("to separate Object entries") || message.contains("to separate Array entries")) {
-            return "A comma is missing between this and what stands before it, or a closing bracket or brace.";
+            return "A comma is missing before this position, or the list or object is not closed.";
         }
         if (message.contains("double-quote to start property name")) {
-            return "Here the name of an entry must stand, in double quotes; after the last entry there is no comma.";
+            return "Expected a property name in double quotes. JSON does not allow a trailing comma.";
         }
         if (message.contains("colon to separate")) {
-            return "After the name of an entry a colon must follow.";
+            return "Expected a colon after the property name.";
         }
         if (message.contains("Unrecognized token")) {
-            return "This is no JSON value. Text stands in double quotes; other values are numbers, true, false and null.";
+            return "This is not a valid JSON value. Use a string in double quotes, a number, true, false or null.";
         }
         if (message.contains("maybe a (non-standard) comment")) {
-            return "JSON has no comments. Use HCL or YAML where comments are wanted.";
+            return "JSON does not support comments. Use HCL or YAML if you need them.";
         }
         return message + ".";
     }

@@ -22,8 +22,9 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Reads JSON (RFC 8259) with places. Reports at most one syntax error, but every wrong template. Keys that stand twice are kept: HCL's JSON
- * syntax allows them for blocks, and only {@link ObjectToBody} knows which those are.
+ * Parses JSON (RFC 8259) into a syntax tree with source ranges. Reports at most one syntax error, but every invalid
+ * template. Duplicate keys are kept, because HCL's JSON syntax allows them for blocks and only {@link ObjectToBody}
+ * knows which keys are blocks.
  */
 final class JsonReader {
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -63,7 +64,7 @@ final class JsonReader {
         }
         Expression root = value();
         if (parser.nextToken() != null) {
-            diagnostics.error("Invalid JSON", "The file is complete here, but more follows.", token(tokenStart() + 1));
+            diagnostics.error("Invalid JSON", "Unexpected content after the end of the top-level JSON value.", token(tokenStart() + 1));
         }
         return MappingEntries.body(root, whole, diagnostics);
     }
@@ -79,7 +80,7 @@ final class JsonReader {
             case VALUE_FALSE -> new Literal.Bool(false, token(tokenStart() + 5));
             case VALUE_NULL -> new Literal.Null(token(tokenStart() + 4));
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, VALUE_EMBEDDED_OBJECT, NOT_AVAILABLE ->
-                throw new IllegalStateException("no value begins with " + token);
+                throw new IllegalStateException("Unexpected token at the start of a value: " + token);
         };
     }
 
@@ -114,7 +115,10 @@ final class JsonReader {
         return TemplateStrings.expression(fragment, range, diagnostics);
     }
 
-    /** A string with escapes, each of which is one char of the value. */
+    /**
+     * Maps a string that contains escape sequences back to the source. Each escape sequence yields one {@code char} of
+     * the value.
+     */
     private SourceFragment escaped(String value, int start) {
         int[] places = new int[value.length() + 1];
         int at = start;
@@ -127,7 +131,10 @@ final class JsonReader {
         return new SourceFragment(value, (first, last) -> source.range(places[first], places[last]));
     }
 
-    /** The parser has passed the string, so its closing quote is the first one that no backslash escapes. */
+    /**
+     * Returns the offset after the closing quote. The parser has already validated the string, so that is the first
+     * unescaped quote.
+     */
     private int endOfString(int start) {
         int at = start + 1;
         while (source.text().charAt(at) != '"') {
@@ -151,7 +158,7 @@ final class JsonReader {
     }
 
     private Expression outOfRange(SourceRange range) {
-        diagnostics.error("Number out of range", "Exponents may be up to " + DataLimits.DIGITS + ".", range);
+        diagnostics.error("Number out of range", "The exponent must not exceed " + DataLimits.DIGITS + ".", range);
         return new Literal.Decimal("0", range);
     }
 

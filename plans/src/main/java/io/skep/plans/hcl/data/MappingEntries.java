@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gathers the entries of one mapping and refuses a key that is there twice. */
+/** Collects the entries of one mapping and reports duplicate keys. */
 final class MappingEntries {
     private final Diagnostics diagnostics;
     private final List<ObjectEntry> entries = new ArrayList<>();
@@ -30,8 +30,7 @@ final class MappingEntries {
             if (first != null) {
                 diagnostics.error(
                         "Duplicate key",
-                        "The key \"" + text.value() + "\" is already on line "
-                                + first.start().line() + ". Each key may stand only once in a mapping.",
+                        "The key \"" + text.value() + "\" is already on line " + first.start().line() + ". Keys in a mapping must be unique.",
                         key.range());
                 return;
             }
@@ -43,7 +42,7 @@ final class MappingEntries {
         return new ObjectConstructor(entries, true, range);
     }
 
-    /** Reports the keys that stand twice anywhere in a value. */
+    /** Reports duplicate keys at any depth of a value. */
     static void refuseDuplicates(Expression value, Diagnostics diagnostics) {
         if (value instanceof ObjectConstructor object) {
             MappingEntries entries = new MappingEntries(diagnostics);
@@ -56,7 +55,7 @@ final class MappingEntries {
         }
     }
 
-    /** A document's outermost mapping, or list of mappings, as attributes. */
+    /** Converts a document's top-level mapping, or list of mappings, to a body that contains only attributes. */
     static Body body(Expression root, SourceRange whole, Diagnostics diagnostics) {
         List<AttributeSyntax> attributes = new ArrayList<>();
         switch (root) {
@@ -69,7 +68,7 @@ final class MappingEntries {
             default ->
                 diagnostics.error(
                         "Mapping expected",
-                        "A topology is a mapping: names like \"host\" or \"service\", each with what belongs to it.",
+                        "A topology is a mapping with top-level keys such as \"host\" or \"service\".",
                         root.range());
         }
         return new Body(attributes, List.of(), whole);
@@ -81,8 +80,8 @@ final class MappingEntries {
                 attributes.add(new AttributeSyntax(name.value(), name.range(), entry.value(), entry.range()));
             } else {
                 diagnostics.error(
-                        "Template as a name",
-                        "At the outermost level names are plain text: \"${\" and \"%{\" are not possible here.",
+                        "Template not allowed in name",
+                        "Top-level names must be literal strings. They cannot contain \"${\" or \"%{\".",
                         entry.key().range());
             }
         }

@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Turns objects into blocks: {@code host: {bravo: {driver: {generic: {...}}}}} becomes {@code host "bravo" { driver "generic" {...} }}.
- * A list where an object could stand gives several blocks. Everything that is no block stays an attribute; entries named
- * {@code "//"} are comments.
+ * Converts YAML and JSON objects to blocks: {@code host: {bravo: {driver: {generic: {...}}}}} becomes {@code host
+ * "bravo" { driver "generic" {...} }}. A list in place of an object yields several blocks. Entries that are not blocks
+ * remain attributes, and entries named {@code "//"} are comments.
  */
 public final class ObjectToBody {
-    /** An entry of this name where attributes and blocks stand is a comment. */
+    /** The key that marks an entry of a body as a comment. */
     private static final String COMMENT = "//";
 
     private final Diagnostics diagnostics;
@@ -32,7 +32,7 @@ public final class ObjectToBody {
         this.diagnostics = diagnostics;
     }
 
-    /** The body with those of its attributes that are blocks made into blocks, at any depth. */
+    /** Returns the body with every attribute that names a block type converted to blocks, at any depth. */
     public static Body convert(Body body, BlockShapes shapes, Diagnostics diagnostics) {
         return new ObjectToBody(diagnostics).body(body.attributes(), shapes, body.range());
     }
@@ -53,8 +53,7 @@ public final class ObjectToBody {
                 } else {
                     diagnostics.error(
                             "Attribute redefined",
-                            "The attribute \"" + attribute.name() + "\" was already set on line "
-                                    + first.start().line() + ". Each may be set only once.",
+                            "The attribute \"" + attribute.name() + "\" was already set on line " + first.start().line() + ". Each attribute may be set only once.",
                             attribute.nameRange());
                 }
             }
@@ -100,8 +99,8 @@ public final class ObjectToBody {
                 attributes.add(new AttributeSyntax(name.value(), name.range(), entry.value(), entry.range()));
             } else {
                 diagnostics.error(
-                        "Template as a name",
-                        "Names of attributes and blocks are plain text: \"${\" and \"%{\" are not possible here.",
+                        "Template not allowed in name",
+                        "Attribute and block names must be literal strings. They cannot contain \"${\" or \"%{\".",
                         entry.key().range());
             }
         }
@@ -115,7 +114,7 @@ public final class ObjectToBody {
         }
         String wanted = labels.size() < shape.labels()
                 ? " needs a mapping from names to mappings here."
-                : " needs a mapping here. Write {} for one with nothing in it.";
+                : " needs a mapping here. Write {} for an empty block.";
         diagnostics.error("Invalid block", what + wanted, value.range());
     }
 }

@@ -9,14 +9,17 @@ import io.skep.plans.hcl.syntax.Template;
 import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.text.SourceRange;
 
-/** Strings of YAML and JSON are templates: <code>"${var.x}"</code> refers, <code>"$${"</code> is itself. */
+/**
+ * Parses YAML and JSON strings as HCL templates: <code>"${var.x}"</code> is a reference, and <code>"$${"</code> is an
+ * escaped literal.
+ */
 final class TemplateStrings {
     private TemplateStrings() {}
 
     /**
-     * The expression for a string; a wrong template is reported and taken as text.
+     * Returns the expression for a string. An invalid template is reported and treated as literal text.
      *
-     * @param range the string with its quotes
+     * @param range the range of the string, including its quotes
      */
     static Expression expression(SourceFragment fragment, SourceRange range, Diagnostics diagnostics) {
         String value = fragment.text();
@@ -29,7 +32,7 @@ final class TemplateStrings {
             case Template parts -> new Template(parts.parts(), range);
             case TemplateWrap wrap -> new TemplateWrap(wrap.inner(), range);
             case Literal.Text text -> new Literal.Text(text.value(), range);
-            default -> throw new IllegalStateException("no template: " + template);
+            default -> throw new IllegalStateException("Not a template expression: " + template);
         };
     }
 }

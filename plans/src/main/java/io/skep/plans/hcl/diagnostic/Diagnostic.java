@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing wrong in what the user wrote. Diagnostics are collected in {@link Diagnostics} so that one run reports all of them, and are
- * printed by {@link DiagnosticRenderer}; they are never thrown one by one.
+ * An error or warning about the user's configuration. Diagnostics are not thrown individually: {@link Diagnostics}
+ * collects them so that one run reports all of them, and {@link DiagnosticRenderer} formats them.
  *
- * @param summary a few words, the same for every occurrence of the problem, without a full stop
- * @param detail one or more whole sentences about this occurrence
- * @param subjectOrNull the place to underline; use {@link #subject}
+ * @param summary a short title without a period, identical for every occurrence of the problem
+ * @param detail one or more full sentences about this occurrence
+ * @param subjectOrNull the source range to underline; read it through {@link #subject}
  * @param values the values involved, in the order they occur in the expression
- * @param hintOrNull what to type instead, for instance {@code Did you mean "replicas"?}; use {@link #hint}
+ * @param hintOrNull a suggested fix, such as {@code Did you mean "replicas"?}; read it through {@link #hint}
  */
 public record Diagnostic(
         Severity severity,
@@ -26,7 +26,7 @@ public record Diagnostic(
     private static final int KEPT_AT_EACH_END = 400;
 
     public Diagnostic {
-        // A message about a place in a file may quote a name or value of any length.
+        // A diagnostic with a source range may quote an arbitrarily long name or value, so truncate it.
         if (subjectOrNull != null && detail.length() > MAX_QUOTING_DETAIL && detail.indexOf('\n') < 0) {
             detail = detail.substring(0, KEPT_AT_EACH_END) + " ... "
                     + detail.substring(detail.length() - KEPT_AT_EACH_END);
@@ -34,32 +34,34 @@ public record Diagnostic(
         values = List.copyOf(values);
     }
 
-    /** An error at a place. */
+    /** Creates an error at a source range. */
     public static Diagnostic error(String summary, String detail, SourceRange subject) {
         return new Diagnostic(Severity.ERROR, summary, detail, subject, List.of(), null);
     }
 
-    /** An error that belongs to no place, for instance a file that cannot be read. */
+    /** Creates an error without a source range, for example for a file that cannot be read. */
     public static Diagnostic error(String summary, String detail) {
         return new Diagnostic(Severity.ERROR, summary, detail, null, List.of(), null);
     }
 
-    /** A warning that has no place in a file. */
+    /** Creates a warning without a source range. */
     public static Diagnostic warning(String summary, String detail) {
         return new Diagnostic(Severity.WARNING, summary, detail, null, List.of(), null);
     }
 
-    /** A warning at a place. */
+    /** Creates a warning at a source range. */
     public static Diagnostic warning(String summary, String detail, SourceRange subject) {
         return new Diagnostic(Severity.WARNING, summary, detail, subject, List.of(), null);
     }
 
-    /** The same as a warning, for who can go on all the same. */
+    /** Returns a copy downgraded to a warning, for callers that can continue despite the problem. */
     public Diagnostic asWarning() {
         return new Diagnostic(Severity.WARNING, summary, detail, subjectOrNull, values, hintOrNull);
     }
 
-    /** The same without anything that could quote the source, for a file that may hold sensitive values. */
+    /**
+     * Returns a copy without any text that could quote the source. Use it for files that may contain sensitive values.
+     */
     public Diagnostic redacted() {
         String column = subject()
                 .map(place -> " The problem is in column " + place.start().column() + ".")
@@ -73,12 +75,12 @@ public record Diagnostic(
                 "Put strings in double quotes. In them, write \\\\ for a backslash, \\\" for a quote and $${ for ${.");
     }
 
-    /** The same with the values involved. */
+    /** Returns a copy that shows the given values. */
     public Diagnostic withValues(List<DiagnosticValue> shown) {
         return new Diagnostic(severity, summary, detail, subjectOrNull, shown, hintOrNull);
     }
 
-    /** The same with a hint. */
+    /** Returns a copy with the given hint. */
     public Diagnostic withHint(String hint) {
         return new Diagnostic(severity, summary, detail, subjectOrNull, values, hint);
     }
@@ -91,7 +93,7 @@ public record Diagnostic(
         return Optional.ofNullable(hintOrNull);
     }
 
-    /** {@code file:line:column: summary; detail hint}, for logs and tests. */
+    /** Returns {@code file:line:column: summary; detail hint}, for logs and tests. */
     @Override
     public String toString() {
         String place = subjectOrNull == null ? "" : subjectOrNull + ": ";

@@ -8,13 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Renders diagnostics for a terminal: heading, place, the source line with the place underlined, the values involved, the explanation
- * and the hint. Explanations are broken at the width given; source lines never are.
+ * Renders diagnostics for a terminal: the heading, the location, the source line with the subject underlined, the
+ * values involved, the detail and the hint. The detail and hint are wrapped at the given width; source lines are never
+ * wrapped.
  */
 public final class DiagnosticRenderer {
     private static final int MOST_LINES = 3;
 
-    /** Longer source lines are cut. */
+    /** The length beyond which source lines are truncated. */
     public static final int MAX_LINE_LENGTH = 400;
 
     private final Sources sources;
@@ -27,19 +28,19 @@ public final class DiagnosticRenderer {
         this.width = width;
     }
 
-    /** Without colours, 78 columns wide. */
+    /** Returns a renderer without colors that wraps at 78 columns. */
     public static DiagnosticRenderer plain(Sources sources) {
         return new DiagnosticRenderer(sources, DiagnosticStyle.PLAIN, 78);
     }
 
-    /** All of them, an empty line between two. */
+    /** Renders all diagnostics, separated by blank lines. */
     public String render(Iterable<Diagnostic> diagnostics) {
         List<String> rendered = new ArrayList<>();
         diagnostics.forEach(each -> rendered.add(render(each)));
         return String.join("\n", rendered);
     }
 
-    /** One diagnostic, ending with a line break. */
+    /** Renders one diagnostic. The result ends with a newline. */
     public String render(Diagnostic diagnostic) {
         List<String> lines = new ArrayList<>();
         lines.add(heading(diagnostic));
@@ -98,7 +99,10 @@ public final class DiagnosticRenderer {
         return (start > 0 ? "..." : "") + line.substring(start, end) + (end < line.length() ? "..." : "");
     }
 
-    /** Keeps tabs and takes wide characters for two columns, so that the marks stand under what they mean. */
+    /**
+     * Returns the carets that underline the range. Preserves tabs and counts wide characters as two columns, so that
+     * the carets line up with the source.
+     */
     private String underline(String line, int number, SourceRange place) {
         int start = number == place.start().line()
                 ? charOf(line, place.start().column())

@@ -1,9 +1,12 @@
 package io.skep.plans.hcl.diagnostic;
 
-/** Colours pieces of a rendered diagnostic. The one who prints supplies it; {@link #PLAIN} leaves everything as it is. */
+/**
+ * Applies colors to the parts of a rendered diagnostic. The caller that prints diagnostics supplies the style; {@link
+ * #PLAIN} leaves the text unchanged.
+ */
 @FunctionalInterface
 public interface DiagnosticStyle {
-    /** The pieces that may be shown differently. */
+    /** The parts of a diagnostic that can be styled separately. */
     enum Part {
         ERROR_HEADING,
         WARNING_HEADING,
@@ -14,9 +17,9 @@ public interface DiagnosticStyle {
         HINT
     }
 
-    /** No colours. */
+    /** A style without colors. */
     DiagnosticStyle PLAIN = (part, text) -> text;
 
-    /** The text with whatever control sequences show it as that part. */
+    /** Returns the text with the terminal control sequences for the given part. */
     String paint(Part part, String text);
 }

@@ -1,9 +1,9 @@
 package io.skep.plans.hcl.diagnostic;
 
 /**
- * A value that took part in what went wrong, to be shown beside the message.
+ * A value involved in a problem, shown together with the diagnostic.
  *
- * @param expression as written in the file, for instance {@code var.size}
- * @param value rendered for people; the caller has already replaced secrets, so this text may be printed anywhere
+ * @param expression the expression as written in the file, such as {@code var.size}
+ * @param value the human-readable value; the caller has already redacted secrets, so it is safe to print
  */
 public record DiagnosticValue(String expression, String value) {}

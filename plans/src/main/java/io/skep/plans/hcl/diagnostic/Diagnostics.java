@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Collects what is wrong during one reading of the user's files, in the order found. Used by one thread; passed down to every reader and
- * evaluator, which add to it and go on as far as they can.
+ * Collects the errors and warnings from one load of the user's files, in the order they are found. It is passed to
+ * every parser and evaluator, which add to it and continue as far as they can. Not thread-safe.
  */
 public final class Diagnostics implements Iterable<Diagnostic> {
     private final List<Diagnostic> found = new ArrayList<>();
@@ -17,17 +17,17 @@ public final class Diagnostics implements Iterable<Diagnostic> {
         found.add(diagnostic);
     }
 
-    /** Adds an error at a place. */
+    /** Adds an error at a source range. */
     public void error(String summary, String detail, SourceRange subject) {
         add(Diagnostic.error(summary, detail, subject));
     }
 
-    /** Adds everything the other has collected. */
+    /** Adds all diagnostics of another collector. */
     public void addAll(Diagnostics others) {
         found.addAll(others.found);
     }
 
-    /** Adds everything the other has collected, in the order of places within their file. */
+    /** Adds all diagnostics of another collector, sorted by their position in the file. */
     public void addInOrderOfPlaces(Diagnostics others) {
         others.found.stream()
                 .sorted((one, other) -> startOf(one).compareTo(startOf(other)))
@@ -38,7 +38,7 @@ public final class Diagnostics implements Iterable<Diagnostic> {
         return diagnostic.subject().map(SourceRange::start).orElse(SourcePosition.START);
     }
 
-    /** True as soon as one error (not only warnings) was added. */
+    /** Returns whether at least one diagnostic is an error rather than a warning. */
     public boolean hasErrors() {
         return !found.isEmpty() && found.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     }
@@ -47,7 +47,7 @@ public final class Diagnostics implements Iterable<Diagnostic> {
         return found.isEmpty();
     }
 
-    /** A copy of what was collected so far, in the order found. */
+    /** Returns a copy of the diagnostics collected so far, in the order they were added. */
     public List<Diagnostic> list() {
         return List.copyOf(found);
     }

@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.diagnostic;
 
-/** How bad a {@link Diagnostic} is: an error stops the command before it acts, a warning does not. */
+/** The severity of a {@link Diagnostic}. An error stops the command before it changes anything; a warning does not. */
 public enum Severity {
     ERROR,
     WARNING

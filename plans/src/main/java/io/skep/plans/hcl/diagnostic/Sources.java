@@ -4,9 +4,9 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import java.util.Optional;
 
-/** What {@link DiagnosticRenderer} needs to know of the files that were read. */
+/** Gives {@link DiagnosticRenderer} access to the source files that diagnostics refer to. */
 public interface Sources {
-    /** Knows no file: diagnostics are shown without source lines. */
+    /** Contains no files, so diagnostics are rendered without source lines. */
     Sources NONE = new Sources() {
         @Override
         public Optional<SourceFile> file(String name) {
@@ -14,10 +14,10 @@ public interface Sources {
         }
     };
 
-    /** The file of that name, if it was read. */
+    /** Returns the file with the given name, if it was read. */
     Optional<SourceFile> file(String name);
 
-    /** These files, and those of another where these do not know one. */
+    /** Returns sources that search these files first and fall back to the other sources. */
     default Sources or(Sources other) {
         Sources first = this;
         return new Sources() {
@@ -33,7 +33,9 @@ public interface Sources {
         };
     }
 
-    /** The block around a place as in {@code host "bravo"}; empty at the top level. */
+    /**
+     * Returns the title of the block that encloses a range, such as {@code host "bravo"}, or empty at the top level.
+     */
     default Optional<String> context(SourceRange place) {
         return Optional.empty();
     }

@@ -1,6 +1,9 @@
 package io.skep.plans.hcl.diagnostic;
 
-/** How many columns of a terminal a char takes; a char of a surrogate pair takes half of the pair's two. */
+/**
+ * Computes how many terminal columns a {@code char} occupies. Each half of a surrogate pair counts as one of the pair's
+ * two columns.
+ */
 final class TerminalWidth {
     private TerminalWidth() {}
 
@@ -11,7 +14,7 @@ final class TerminalWidth {
         };
     }
 
-    /** East Asian scripts and full-width forms, roughly as Unicode's East Asian Width property has them. */
+    /** Returns whether the character is East Asian or full-width, approximating Unicode's East Asian Width property. */
     private static boolean isWide(char each) {
         return (each >= 0x1100 && each <= 0x115F)
                 || (each >= 0x2E80 && each <= 0xA4CF)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** Puts the equals signs, then the comments, of lines that follow each other under each other. */
+/** Vertically aligns the equals signs, and then the trailing comments, of consecutive lines. */
 final class Alignment {
     private Alignment() {}
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What stands on one line, in the three parts that are aligned with those of the lines around: what comes first, from the equals sign
- * on, and the comment at the end. A heredoc is on the line that opens it.
+ * The tokens of one line, split into the three parts that are aligned with neighboring lines: the leading tokens, the
+ * assignment starting at the equals sign, and the trailing comment. A heredoc belongs to the line that opens it.
  */
 record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<FormatToken> comment) {
 
-    /** Cuts tokens into lines, each ending with its line break. */
+    /** Splits tokens into lines. Each line includes its newline token. */
     static List<FormatLine> of(List<FormatToken> tokens) {
         List<FormatLine> lines = new ArrayList<>();
         int start = 0;
@@ -40,7 +40,10 @@ record FormatLine(List<FormatToken> lead, List<FormatToken> assignment, List<For
         return !token.is(TokenKind.NEWLINE) && !token.is(TokenKind.END);
     }
 
-    /** Where the assignment begins; the size where there is none, or where its value goes on on further lines. */
+    /**
+     * Returns the index of the equals sign, or the size of the line if there is no assignment or its value continues on
+     * later lines.
+     */
     private static int equalsSign(List<FormatToken> line) {
         for (int index = 1; index < line.size(); index++) {
             if (line.get(index).is(TokenKind.ASSIGN)) {

@@ -5,7 +5,7 @@ import java.text.BreakIterator;
 import java.util.List;
 import java.util.Locale;
 
-/** A token on its way to paper: what it is, how it is written, and how many spaces come before it. */
+/** A token being formatted: its kind, its source text, and the number of spaces to print before it. */
 final class FormatToken {
     private final TokenKind kind;
     private final String text;
@@ -26,7 +26,7 @@ final class FormatToken {
         return text;
     }
 
-    /** True for the first token of an attribute or block that follows another on the same line. */
+    /** Returns whether this token starts an attribute or block that follows another one on the same line. */
     boolean beginsItem() {
         return beginsItem;
     }
@@ -43,7 +43,10 @@ final class FormatToken {
         spaces = count;
     }
 
-    /** +1 for an opening bracket of any kind, -1 for a closing one. Quotes and heredocs are no brackets. */
+    /**
+     * Returns +1 for any opening bracket, -1 for any closing bracket, and 0 otherwise. Quotes and heredoc markers do
+     * not count as brackets.
+     */
     int bracket() {
         return switch (kind) {
             case BRACE_OPEN, BRACKET_OPEN, PARENTHESIS_OPEN, INTERPOLATION_OPEN, DIRECTIVE_OPEN -> 1;
@@ -56,7 +59,7 @@ final class FormatToken {
         out.repeat(' ', spaces).append(text);
     }
 
-    /** The columns that the tokens take, spaces before them included; counted in what a reader sees as one character. */
+    /** Returns the width of the tokens in grapheme clusters, including the spaces before them. */
     static int columns(List<FormatToken> tokens) {
         return tokens.stream()
                 .mapToInt(token -> token.spaces + graphemes(token.text))

@@ -15,13 +15,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lays out one HCL file. Only white space between tokens changes: never a token, a comment, a blank line, or the text of a string or
- * heredoc. Formatting what is formatted changes nothing. Time is linear in the size of the text. Safe for any thread.
+ * Formats an HCL file. Only the whitespace between tokens changes; tokens, comments, blank lines and the content of
+ * strings and heredocs are preserved. Formatting is idempotent and takes linear time. Thread-safe.
  */
 public final class HclFormatter {
     private HclFormatter() {}
 
-    /** The text laid out, without a byte order mark; empty where it has syntax errors, which are then added to the diagnostics. */
+    /**
+     * Returns the formatted text without a byte order mark. If the file has syntax errors, adds them to the diagnostics
+     * and returns empty.
+     */
     public static Optional<String> format(SourceFile source, Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
         Body body = HclSyntax.parseHcl(source, found).body();
@@ -46,7 +49,7 @@ public final class HclFormatter {
         return out.toString();
     }
 
-    /** Where attributes and blocks begin that are not the first in their body. */
+    /** Collects the start offsets of all attributes and blocks that are not the first in their body. */
     private static void laterItems(Body body, Set<Integer> starts) {
         int first = Integer.MAX_VALUE;
         List<Integer> all = new ArrayList<>();

@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Indents lines by two spaces for each earlier line that opened more brackets than it closed. Several brackets opened on one line are one
- * step, which ends when as many are closed.
+ * Indents each line by two spaces for every earlier line that opened more brackets than it closed. Several brackets
+ * opened on one line form a single indentation level, which ends when all of them are closed.
  */
 final class Indentation {
     private static final int STEP = 2;
 
-    /** How many brackets are still open of each step, the innermost first. */
+    /** The number of brackets still open at each indentation level, innermost first. */
     private final Deque<Integer> open = new ArrayDeque<>();
 
     private boolean inHeredoc;

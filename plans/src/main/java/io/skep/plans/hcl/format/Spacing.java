@@ -28,14 +28,14 @@ final class Spacing {
         }
     }
 
-    /** Whether a space stands between two neighbours. */
+    /** Returns whether a space separates two adjacent tokens. */
     private static boolean isApart(@Nullable FormatToken before, FormatToken left, FormatToken right) {
         return !isJoined(left, right)
                 && (left.is(TokenKind.COMMA)
                         || (!isCallOrIndex(before, left, right) && !isSign(before, left) && isApart(left, right)));
     }
 
-    /** What belongs together whatever stands around it. */
+    /** Returns whether two tokens are never separated by a space, regardless of their context. */
     private static boolean isJoined(FormatToken left, FormatToken right) {
         return switch (left.kind()) {
                     case DOT, DOUBLE_COLON, QUOTE_OPEN, HEREDOC_OPEN, SEQUENCE_CLOSE, TEXT -> true;
@@ -57,7 +57,9 @@ final class Spacing {
                 && (left.is(TokenKind.NAME) || left.is(TokenKind.NUMBER) || left.bracket() < 0);
     }
 
-    /** A minus that negates and an exclamation mark stand close to their operand. */
+    /**
+     * Returns whether the left token is a unary minus or a logical not. No space separates those from their operand.
+     */
     private static boolean isSign(@Nullable FormatToken before, FormatToken left) {
         if (left.is(TokenKind.OPERATOR, "!")) {
             return true;

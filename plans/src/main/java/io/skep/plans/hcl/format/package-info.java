@@ -1,6 +1,6 @@
 /**
- * Lays HCL out the way {@code terraform fmt} does, changing nothing but the white space between tokens.
- * {@link io.skep.plans.hcl.format.HclFormatter} is the way in.
+ * Formats HCL as {@code terraform fmt} does, changing only the whitespace between tokens. {@link
+ * io.skep.plans.hcl.format.HclFormatter} is the entry point.
  */
 @NullMarked
 package io.skep.plans.hcl.format;

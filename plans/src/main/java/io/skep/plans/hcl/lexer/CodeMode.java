@@ -1,6 +1,8 @@
 package io.skep.plans.hcl.lexer;
 
-/** Reads code: the whole of a file, or what stands between <code>${</code> and its closing brace. */
+/**
+ * The lexer mode for HCL code: a whole file, or the part of a template between <code>${</code> and its closing brace.
+ */
 final class CodeMode implements Lexer.Mode {
     private final boolean inTemplate;
     private final int opened;
@@ -90,10 +92,7 @@ final class CodeMode implements Lexer.Mode {
         lexer.reporter()
                 .swallowed(
                         "Unclosed template sequence",
-                        "There is no closing brace \"}\" for this \""
-                                + lexer.text().substring(opened, opened + 2)
-                                + "\". To get these characters as they are, write \""
-                                + lexer.text().charAt(opened) + lexer.text().substring(opened, opened + 2) + "\".",
+                        "There is no closing brace \"}\" for this \"" + lexer.text().substring(opened, opened + 2) + "\". To use these characters literally, write \"" + lexer.text().charAt(opened) + lexer.text().substring(opened, opened + 2) + "\".",
                         opened,
                         opened + 2);
     }

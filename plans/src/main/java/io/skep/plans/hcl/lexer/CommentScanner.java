@@ -3,7 +3,7 @@ package io.skep.plans.hcl.lexer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Skips comments. The line break after a line comment is left, since it ends the attribute before it. */
+/** Skips comments. The newline after a line comment is not consumed, because it terminates the preceding attribute. */
 public final class CommentScanner {
     private CommentScanner() {}
 
@@ -33,7 +33,7 @@ public final class CommentScanner {
         lexer.skip(close + 2 - start);
     }
 
-    /** The tokens of a text with those of the comments that the lexer passed over. */
+    /** Returns the tokens of a text with comment tokens inserted for the comments that the lexer skipped. */
     public static List<Token> amid(String text, List<Token> tokens) {
         List<Token> all = new ArrayList<>(tokens.size());
         int at = 0;

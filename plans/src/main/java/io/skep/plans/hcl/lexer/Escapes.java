@@ -3,7 +3,10 @@ package io.skep.plans.hcl.lexer;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The escapes of template text: <code>$${</code> and <code>%%{</code> everywhere, backslashes in quoted strings. */
+/**
+ * Resolves the escape sequences in template text: <code>$${</code> and <code>%%{</code> in all templates, and backslash
+ * escapes in quoted strings.
+ */
 public final class Escapes {
     private final SyntaxErrors reporter;
 
@@ -11,7 +14,10 @@ public final class Escapes {
         this.reporter = reporter;
     }
 
-    /** How many chars belong together at this place, so that what ends a text is not looked for inside an escape. */
+    /**
+     * Returns the number of chars to consume as a unit at an offset, so that the lexer does not find a terminator
+     * inside an escape sequence.
+     */
     static int lengthAt(String text, int at, boolean quoted) {
         char first = text.charAt(at);
         if ((first == '$' || first == '%')
@@ -24,7 +30,9 @@ public final class Escapes {
         return escapes && text.charAt(at + 1) != '\n' && text.charAt(at + 1) != '\r' ? 2 : 1;
     }
 
-    /** The text of a TEXT token with its escapes resolved; what cannot be is reported and left out. */
+    /**
+     * Returns the text of a TEXT token with its escape sequences resolved. Invalid sequences are reported and omitted.
+     */
     public String resolve(String text, Token token, boolean quoted) {
         StringBuilder resolved = new StringBuilder(token.end() - token.start());
         int at = token.start();
@@ -51,8 +59,7 @@ public final class Escapes {
         if (plain == null) {
             reporter.error(
                     "Invalid escape sequence",
-                    "After a backslash only n, r, t, \\, \", u and four or U and eight hexadecimal digits may stand."
-                            + " For a backslash itself write \"\\\\\".",
+                    "A backslash must be followed by n, r, t, \\, \", u with four hexadecimal digits, or U with eight." + " For a literal backslash, write \"\\\\\".",
                     reporter.range(at, Math.min(at + 2, end)));
             return Math.min(2, end - at);
         }
@@ -83,7 +90,7 @@ public final class Escapes {
             reporter.error(
                     "Invalid escape sequence",
                     complete
-                            ? "There is no character with this number; the last one is U+10FFFF, and surrogates are none."
+                            ? "This is not a valid Unicode code point. The maximum is U+10FFFF, and surrogates are not allowed."
                             : "\"\\" + text.charAt(at + 1) + "\" must be followed by " + digits
                                     + " hexadecimal digits.",
                     reporter.range(at, last));

@@ -1,15 +1,15 @@
 package io.skep.plans.hcl.lexer;
 
-/** Spells names and texts as the lexer reads them. */
+/** Checks identifiers and quotes strings so that the lexer reads them back unchanged. */
 public final class HclQuoting {
     private HclQuoting() {}
 
-    /** Whether a text can stand where a name stands. */
+    /** Returns whether the text is a valid HCL identifier. */
     public static boolean isName(String text) {
         return Identifiers.isName(text);
     }
 
-    /** A text as a quoted string that means just this text: escapes for what would end or change it. */
+    /** Returns the text as a quoted HCL string, escaping everything that would end the string or change its value. */
     public static String quoted(String text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
         for (int index = 0; index < text.length(); index++) {

@@ -2,7 +2,10 @@ package io.skep.plans.hcl.lexer;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads a heredoc's text line by line up to the line that holds only its marker, or a bare template up to the end of the text. */
+/**
+ * The lexer mode for heredocs and bare templates. Reads a heredoc line by line up to the line that contains only its
+ * marker, and a bare template up to the end of the input.
+ */
 final class HeredocMode implements Lexer.Mode {
     private final @Nullable String marker;
     private final int opened;
@@ -18,7 +21,7 @@ final class HeredocMode implements Lexer.Mode {
         return new HeredocMode(null, 0, 0);
     }
 
-    /** Enters a heredoc if {@code <<}, a marker and a line break come next. */
+    /** Enters heredoc mode if the input continues with {@code <<}, a marker and a newline. Returns whether it did. */
     static boolean open(Lexer lexer) {
         String text = lexer.text();
         int nameStart = lexer.at() + (lexer.charAt(2) == '-' ? 3 : 2);
@@ -96,13 +99,11 @@ final class HeredocMode implements Lexer.Mode {
         int suspect = lineWithMarkerAndMore(lexer.text());
         String more = suspect < 0
                 ? ""
-                : " Line " + lexer.reporter().range(suspect, suspect).start().line()
-                        + " begins with it, but more follows there: nothing may, not even a comma or a bracket.";
+                : " Line " + lexer.reporter().range(suspect, suspect).start().line() + " starts with the marker but has more text after it." + " Nothing may follow the marker, not even a comma or a bracket.";
         lexer.reporter()
                 .swallowed(
                         "Unclosed heredoc",
-                        "There is no line with just \"" + marker + "\" to end this text before the end of the file."
-                                + more,
+                        "The file ends before this heredoc is closed. Add a line that contains only \"" + marker + "\"." + more,
                         opened,
                         openedEnd);
     }

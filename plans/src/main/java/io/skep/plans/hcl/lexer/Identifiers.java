@@ -1,6 +1,9 @@
 package io.skep.plans.hcl.lexer;
 
-/** Which characters make a name: Unicode's ID_Start or an underscore, then ID_Continue or a dash. */
+/**
+ * Recognizes HCL identifiers: a Unicode ID_Start character or an underscore, followed by ID_Continue characters or
+ * dashes.
+ */
 public final class Identifiers {
     private Identifiers() {}
 
@@ -33,7 +36,7 @@ public final class Identifiers {
         return end;
     }
 
-    /** True where the whole text is one name. */
+    /** Returns whether the entire text is a single identifier. */
     public static boolean isName(String text) {
         return !text.isEmpty() && startsAt(text, 0) && endFrom(text, 0) == text.length();
     }

@@ -6,21 +6,21 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Cuts a fragment into tokens. What a character means depends on where it stands, so a stack of modes does the work: each step of the
- * mode on top takes at least one character or ends that mode. Time is linear in the size of the text.
+ * Splits HCL text into tokens in linear time. The meaning of a character depends on its context, so the lexer keeps a
+ * stack of modes. Each step of the top mode either consumes at least one character or ends that mode.
  */
 public final class Lexer {
-    /** One way to read characters. */
+    /** The scanning rules for one context, such as code, a quoted string or a heredoc. */
     interface Mode {
         void step(Lexer lexer);
 
-        /** Called on the topmost mode when the text ends inside it. */
+        /** Reports that the input ended inside this mode. Called only on the top mode. */
         void reportUnclosed(Lexer lexer);
 
-        /** The token that must be made up where this mode is cut short. */
+        /** Returns the kind of closing token to synthesize if this mode ends prematurely. */
         TokenKind closing();
 
-        /** Where the mode was entered. */
+        /** Returns the offset at which this mode was entered. */
         int opened();
     }
 
@@ -37,13 +37,13 @@ public final class Lexer {
         this.reporter = reporter;
     }
 
-    /** The tokens of code: a file or an expression. */
+    /** Tokenizes a file or an expression. */
     public static List<Token> code(String text, SyntaxErrors reporter) {
         Lexer lexer = new Lexer(text, reporter);
         return lexer.run(CodeMode.ofFile());
     }
 
-    /** The tokens of a bare template: all text up to the first <code>${</code> or <code>%{</code> is itself. */
+    /** Tokenizes a bare template, in which all text up to the first <code>${</code> or <code>%{</code> is literal. */
     public static List<Token> template(String text, SyntaxErrors reporter) {
         Lexer lexer = new Lexer(text, reporter);
         return lexer.run(HeredocMode.bare());
@@ -96,7 +96,7 @@ public final class Lexer {
         modes.pop();
     }
 
-    /** Leaves the modes above and including this one, making up their closing tokens. */
+    /** Pops all modes up to and including the given one, and synthesizes their closing tokens. */
     void cutShort(Mode last) {
         Mode mode;
         do {
@@ -109,7 +109,7 @@ public final class Lexer {
         return text.startsWith(expected, at);
     }
 
-    /** The char so many places ahead, or NUL behind the end. */
+    /** Returns the char at the given distance from the current offset, or NUL past the end of the input. */
     char charAt(int ahead) {
         return at + ahead < text.length() ? text.charAt(at + ahead) : '\0';
     }
@@ -118,13 +118,13 @@ public final class Lexer {
         at += count;
     }
 
-    /** A token from here to {@code end}; reading goes on there. */
+    /** Emits a token from the current offset to {@code end}, and advances to {@code end}. */
     void emit(TokenKind kind, int end) {
         tokens.add(new Token(kind, at, end));
         at = end;
     }
 
-    /** Enters the code inside <code>${</code> or <code>%{</code>, which must be what comes next. */
+    /** Emits <code>${</code> or <code>%{</code>, which must be next in the input, and enters code mode. */
     void openSequence() {
         int opened = at;
         TokenKind kind = charAt(0) == '$' ? TokenKind.INTERPOLATION_OPEN : TokenKind.DIRECTIVE_OPEN;

@@ -1,8 +1,8 @@
 package io.skep.plans.hcl.lexer;
 
-/** Reads {@code 12}, {@code 1.5} and {@code 2e-3}; a sign is an operator. */
+/** Scans numbers such as {@code 12}, {@code 1.5} and {@code 2e-3}. A leading sign is a separate operator token. */
 final class NumberScanner {
-    /** Far more than anything means; keeps hostile input from asking for endless arithmetic. */
+    /** Far longer than any real number. Keeps malicious input from causing unbounded arithmetic. */
     private static final int LONGEST = 1000;
 
     private static final int LARGEST_EXPONENT = 1000;
@@ -34,8 +34,7 @@ final class NumberScanner {
             lexer.reporter()
                     .lexical(
                             "Invalid number",
-                            "A number is written in decimal digits, with \".\" before a fraction and \"e\" before an exponent;"
-                                    + " names and units cannot follow it directly. Write a value with a unit in quotes.",
+                            "A number consists of decimal digits, with \".\" before a fraction and \"e\" before an exponent." + " A name or unit cannot follow it directly. Write a value with a unit in quotes.",
                             start,
                             tail);
             lexer.emit(TokenKind.INVALID, tail);

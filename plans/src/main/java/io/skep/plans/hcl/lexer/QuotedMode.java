@@ -1,10 +1,12 @@
 package io.skep.plans.hcl.lexer;
 
-/** Reads the inside of a quoted string, which ends at its line's end whatever happens. */
+/**
+ * The lexer mode for the content of a quoted string. The mode ends at the end of the line, even if the closing quote is
+ * missing.
+ */
 final class QuotedMode implements Lexer.Mode {
     private static final String UNCLOSED =
-            "There is no closing quote (\") before the end of the line. A quoted string stands on one line:"
-                    + " write \"\\n\" for a line break in it, or use a heredoc (<<EOT) for text of several lines.";
+            "There is no closing quote (\") before the end of the line. A quoted string cannot span lines." + " Write \"\\n\" for a line break, or use a heredoc (<<EOT) for multi-line text.";
 
     private final int opened;
 
@@ -53,8 +55,9 @@ final class QuotedMode implements Lexer.Mode {
     }
 
     /**
-     * The line ends inside this string. If an interpolation of an outer string was opened on the same line, its missing brace has turned
-     * strings inside out, and that is the thing to tell. Gives the outermost string that ends here.
+     * Reports that the line ends inside this string, and returns the outermost string that ends here. If an outer
+     * string opened an interpolation on the same line, its missing brace has made a closing quote look like an opening
+     * one, so the missing brace is reported instead.
      */
     private Lexer.Mode report(Lexer lexer) {
         Lexer.Mode outermost = this;

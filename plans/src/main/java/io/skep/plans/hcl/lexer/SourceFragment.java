@@ -4,25 +4,25 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 
 /**
- * A text to parse and where its characters stand in the file the user wrote. The two differ where HCL is found inside another syntax,
- * for instance a template in a YAML string.
+ * Text to parse, with a mapping from its offsets to ranges in the user's file. The offsets differ when HCL is embedded
+ * in another syntax, such as a template in a YAML string.
  *
- * @param text what is parsed
- * @param places the range in the file for offsets in {@code text}
+ * @param text the text to parse
+ * @param places maps offsets in {@code text} to ranges in the file
  */
 public record SourceFragment(String text, Places places) {
-    /** Finds the range in the file of what stands between two offsets in the text. */
+    /** Maps a start and an end offset in the text to the corresponding range in the file. */
     @FunctionalInterface
     public interface Places {
         SourceRange range(int start, int end);
     }
 
-    /** The whole of a file. */
+    /** Returns a fragment that covers the whole file. */
     public static SourceFragment of(SourceFile source) {
         return new SourceFragment(source.text(), source::range);
     }
 
-    /** The part of a file between two offsets. */
+    /** Returns a fragment that covers the part of a file between two offsets. */
     public static SourceFragment of(SourceFile source, int start, int end) {
         return new SourceFragment(
                 source.text().substring(start, end), (first, last) -> source.range(start + first, start + last));

@@ -4,32 +4,32 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads operators and marks, and explains the characters that are none. */
+/** Scans operators and punctuation, and reports invalid characters with advice on how to fix them. */
 final class SymbolScanner {
-    /** Longer ones first. */
+    /** All symbols, longest first. */
     private static final Map<String, TokenKind> SYMBOLS = symbols();
 
     private static final Map<Integer, String> ADVICE = Map.of(
             (int) '\'',
-            "Single quotes are not used. Write strings in double quotes (\").",
+            "Single quotes are not valid. Write strings in double quotes (\").",
             (int) '`',
-            "Backquotes are not used. Write strings in double quotes (\"), or as a heredoc (<<EOT) when they are long.",
+            "Backticks are not valid. Write strings in double quotes (\"), or use a heredoc (<<EOT) for long text.",
             (int) ';',
-            "Semicolons are not used. Write each attribute on a line of its own.",
+            "Semicolons are not valid. Write each attribute on its own line.",
             (int) '&',
-            "A single \"&\" is no operator. For a logical \"and\" write \"&&\".",
+            "A single \"&\" is not an operator. For a logical \"and\", write \"&&\".",
             (int) '|',
-            "A single \"|\" is no operator. For a logical \"or\" write \"||\".",
+            "A single \"|\" is not an operator. For a logical \"or\", write \"||\".",
             (int) '^',
-            "There is no operator \"^\". To raise to a power call pow(base, exponent).",
+            "There is no \"^\" operator. To raise a number to a power, call pow(base, exponent).",
             (int) '$',
-            "Outside a string a reference is written without \"${\" and \"}\", just as it is: var.name.",
+            "Outside a string, a reference is written without \"${\" and \"}\", for example var.name.",
             (int) '\r',
-            "A carriage return without a line feed ends no line. Save the file with LF or CRLF line endings.",
+            "A carriage return without a line feed is not a valid line ending." + " Save the file with LF or CRLF line endings.",
             0xFEFF,
-            "A byte order mark may only stand at the very start of a file.",
+            "A byte order mark is allowed only at the start of a file.",
             0xA0,
-            "This is a non-breaking space, which looks like a space but is not one. Type a space instead.");
+            "This is a non-breaking space. Replace it with a regular space.");
 
     private SymbolScanner() {}
 
@@ -48,7 +48,10 @@ final class SymbolScanner {
         invalid(lexer);
     }
 
-    /** What stands there where one char tells, which is nearly always. */
+    /**
+     * Returns the token kind if it is a common single-character symbol, or null. This fast path covers nearly all
+     * symbols.
+     */
     private static @Nullable TokenKind mark(Lexer lexer) {
         char next = lexer.charAt(1);
         return switch (lexer.charAt(0)) {
@@ -79,19 +82,19 @@ final class SymbolScanner {
             return known;
         }
         if (isCurlyQuote(codePoint)) {
-            return "Curly quotes are not used. Write strings in straight double quotes (\").";
+            return "Curly quotes are not valid. Write strings in straight double quotes (\").";
         }
         String shown = Character.isISOControl(codePoint)
                 ? "This control character"
                 : "\"" + Character.toString(codePoint) + "\"";
-        return shown + " (U+%04X) has no meaning here.".formatted(codePoint);
+        return shown + " (U+%04X) is not valid here.".formatted(codePoint);
     }
 
     private static boolean isCurlyQuote(int codePoint) {
         return codePoint >= 0x2018 && codePoint <= 0x201F;
     }
 
-    /** Takes 'a string like this' in one piece, so that it is reported once. */
+    /** Returns the end of a string in the wrong kind of quotes, such as 'this', so that it is reported only once. */
     private static int endOfQuoted(String text, int start) {
         for (int index = start + 1; index < text.length() && text.charAt(index) != '\n'; index++) {
             boolean closes = isCurlyQuote(text.charAt(start))

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Collects what lexer and parser find wrong, and keeps back what only follows from something already said: parser errors on a line the
- * lexer complained about, and complaints about the end of the file when something unclosed has swallowed the rest of it.
+ * Collects lexer and parser errors and suppresses follow-on errors: parser errors on a line that already has a lexer
+ * error, and errors at the end of the file after an unclosed construct has consumed the remaining input.
  */
 public final class SyntaxErrors {
     private static final int MAX_ERRORS = 25_000;
@@ -33,7 +33,7 @@ public final class SyntaxErrors {
         return fragment.range(token.start(), token.end());
     }
 
-    /** An error found by the lexer. */
+    /** Reports a lexer error. */
     void lexical(String summary, String detail, int start, int end) {
         if (isFull()) {
             return;
@@ -44,13 +44,13 @@ public final class SyntaxErrors {
         diagnostics.error(summary, detail, place);
     }
 
-    /** An error found by the lexer that left nothing of the file to go on with. */
+    /** Reports a lexer error for an unclosed construct that consumed the rest of the input. */
     void swallowed(String summary, String detail, int start, int end) {
         restIsSwallowed = true;
         lexical(summary, detail, start, end);
     }
 
-    /** An error found by the parser. */
+    /** Reports a parser error. */
     public void error(String summary, String detail, SourceRange place) {
         add(Diagnostic.error(summary, detail, place));
     }
@@ -65,12 +65,15 @@ public final class SyntaxErrors {
         }
     }
 
-    /** From here on nothing more is reported. */
+    /** Suppresses all further parser errors. */
     public void stop() {
         stopped = true;
     }
 
-    /** Whether there are so many errors that the text is not HCL at all. Further ones are dropped. */
+    /**
+     * Returns whether the error limit is reached, which means that the text is not HCL at all. Further errors are
+     * dropped.
+     */
     boolean isFull() {
         return errors >= MAX_ERRORS;
     }

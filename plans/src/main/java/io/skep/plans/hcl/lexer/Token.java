@@ -1,4 +1,7 @@
 package io.skep.plans.hcl.lexer;
 
-/** A piece of a text, from {@code start} (included) to {@code end} (excluded), in chars. Between two tokens stands only white space or a comment. */
+/**
+ * A span of the text from {@code start} (inclusive) to {@code end} (exclusive), in {@code char} offsets. Only
+ * whitespace and comments can occur between two tokens.
+ */
 public record Token(TokenKind kind, int start, int end) {}

@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.lexer;
 
-/** What the lexer tells apart. */
+/** The kinds of token that the lexer produces. */
 public enum TokenKind {
     NAME,
     NUMBER,
@@ -8,13 +8,13 @@ public enum TokenKind {
     QUOTE_CLOSE,
     HEREDOC_OPEN,
     HEREDOC_CLOSE,
-    /** Raw text of a template, escapes not resolved; in heredocs and bare templates one token for each line. */
+    /** Raw template text with unresolved escapes. Heredocs and bare templates have one such token per line. */
     TEXT,
     /** <code>${</code> or <code>${~</code>. */
     INTERPOLATION_OPEN,
     /** <code>%{</code> or <code>%{~</code>. */
     DIRECTIVE_OPEN,
-    /** The <code>}</code> or <code>~}</code> that ends either. */
+    /** The <code>}</code> or <code>~}</code> that closes an interpolation or a directive. */
     SEQUENCE_CLOSE,
     NEWLINE,
     END,
@@ -33,12 +33,12 @@ public enum TokenKind {
     ARROW,
     ELLIPSIS,
     OPERATOR,
-    /** One comment, without the line break after it; only where comments are asked for, see {@link io.skep.plans.hcl.parser.HclSyntax#tokens}. */
+    /** A comment, without the newline after it. Produced only by {@link io.skep.plans.hcl.parser.HclSyntax#tokens}. */
     COMMENT,
-    /** Characters that mean nothing; the lexer has reported them. */
+    /** Invalid characters, which the lexer has already reported. */
     INVALID;
 
-    /** True for what another token must close. */
+    /** Returns whether this kind opens a construct that another token must close. */
     public boolean opens() {
         return switch (this) {
             case BRACE_OPEN,
@@ -52,7 +52,7 @@ public enum TokenKind {
         };
     }
 
-    /** True for what closes such a token. */
+    /** Returns whether this kind closes a construct that another token opened. */
     public boolean closes() {
         return switch (this) {
             case BRACE_CLOSE, BRACKET_CLOSE, PARENTHESIS_CLOSE, QUOTE_CLOSE, HEREDOC_CLOSE, SEQUENCE_CLOSE -> true;

@@ -9,7 +9,7 @@ import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.text.SourceRange;
 
-/** {@code name = expression} and the ways to get it wrong. */
+/** Parses {@code name = expression} and diagnoses common mistakes in it. */
 final class AttributeParser {
     private final ParseContext grammar;
 
@@ -22,12 +22,12 @@ final class AttributeParser {
         return rest(grammar.tokens.written(name), grammar.range(name));
     }
 
-    /** A name in quotes, as in JSON: refused, yet understood. */
+    /** Parses an attribute whose name is quoted, as in JSON. Reports an error, but still returns the attribute. */
     AttributeSyntax quoted() {
         Expression name = grammar.templates.quoted();
         String text = name instanceof Literal.Text literal ? literal.value() : "";
         Diagnostic problem = Diagnostic.error(
-                "Quoted attribute name", "Names of attributes and blocks are written without quotes.", name.range());
+                "Quoted attribute name", "Attribute and block names must not be quoted.", name.range());
         grammar.reporter.add(Identifiers.isName(text) ? problem.withHint("Did you mean " + text + "?") : problem);
         return rest(text, name.range());
     }
@@ -51,15 +51,14 @@ final class AttributeParser {
         } else if (sign.kind() == TokenKind.DOT || (sign.kind() == TokenKind.BRACKET_OPEN && isIndex())) {
             throw grammar.fail(Diagnostic.error(
                     "Invalid attribute name",
-                    "Here a single name must stand; parts of \"" + name
-                            + "\" cannot be set by themselves. Set the whole, or write a block.",
+                    "Expected a single name. You cannot set parts of \"" + name + "\" individually. Set the whole value, or use a block.",
                     grammar.range(sign)));
         } else {
             throw grammar.fail(missing(name, sign));
         }
     }
 
-    /** Tells {@code name["key"] = ...} from {@code name [1, 2]}. */
+    /** Distinguishes {@code name["key"] = ...} from {@code name [1, 2]}. */
     private boolean isIndex() {
         return grammar.tokens.last().end() == grammar.tokens.peek().start();
     }
@@ -71,15 +70,13 @@ final class AttributeParser {
         Diagnostic missing = Diagnostic.error(
                 "Missing equals sign",
                 ends
-                        ? "A name by itself says nothing: an attribute is written \"" + name + " = value\", a block \""
-                                + name + " { ... }\"."
-                        : "An attribute is written \"" + name + " = value\", but after the name stands "
-                                + grammar.tokens.describe(found) + ".",
+                        ? "A name alone is not valid. Write \"" + name + " = value\" for an attribute, or \"" + name + " { ... }\" for a block."
+                        : "An attribute is written \"" + name + " = value\", but the name is followed by " + grammar.tokens.describe(found) + ".",
                 grammar.range(found));
         return ends ? missing : missing.withHint("Did you mean " + name + " = " + restOfLine(found) + "?");
     }
 
-    /** What a message shows of the line from here on. */
+    /** Returns the rest of the line starting at a token, truncated for use in a message. */
     String restOfLine(Token from) {
         String text = grammar.tokens.fullText();
         int end = text.indexOf('\n', from.start());
@@ -88,7 +85,7 @@ final class AttributeParser {
         return rest.length() > 40 ? rest.substring(0, 40).strip() + "..." : rest;
     }
 
-    /** True where the next tokens begin an attribute or block. */
+    /** Returns whether the next tokens start an attribute or block. */
     boolean itemFollows() {
         return grammar.tokens.at(TokenKind.NAME)
                 && switch (grammar.tokens.second().kind()) {
@@ -97,17 +94,14 @@ final class AttributeParser {
                 };
     }
 
-    /** An attribute or block was complete, but its line goes on. */
+    /** Reports unexpected text on the same line after a complete attribute or block. */
     void reportRest(Token first, Token next) {
         Diagnostic problem = Diagnostic.error(
                 "Missing line break",
-                "What begins with \"" + grammar.tokens.written(first)
-                        + "\" is complete here, but the line goes on with "
-                        + grammar.tokens.describe(next)
-                        + ". The next attribute or block begins on a line of its own; text stands in quotes.",
+                "The definition of \"" + grammar.tokens.written(first) + "\" is complete here, but the line continues with " + grammar.tokens.describe(next) + ". Start each attribute or block on a new line, and put strings in quotes.",
                 grammar.range(next));
         boolean adjacent = grammar.tokens.last().end() == next.start();
         grammar.reporter.add(
-                adjacent && !itemFollows() ? problem.withHint("Was this meant as text, in quotes?") : problem);
+                adjacent && !itemFollows() ? problem.withHint("If this is a string, put it in quotes.") : problem);
     }
 }

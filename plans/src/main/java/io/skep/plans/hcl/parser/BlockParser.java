@@ -13,11 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code type "label" { ... }} and the ways to get it wrong. */
+/** Parses {@code type "label" { ... }} and diagnoses common mistakes in it. */
 final class BlockParser {
     private final ParseContext grammar;
 
-    /** The first block whose closing brace stands further left than the block itself: where a brace is missing, this is why. */
+    /**
+     * The first block whose closing brace is indented less than the block itself. If a brace is missing, it is probably
+     * in this block.
+     */
     private @Nullable Block outdented;
 
     private boolean unclosedReported;
@@ -50,7 +53,7 @@ final class BlockParser {
         }
     }
 
-    /** The labels up to the opening brace, which is left to be read. */
+    /** Parses the labels up to the opening brace, without consuming the brace. */
     private List<Label> labels(Token type) {
         List<Label> labels = new ArrayList<>();
         while (!grammar.tokens.at(TokenKind.BRACE_OPEN)) {
@@ -66,12 +69,12 @@ final class BlockParser {
                     if (!braceFollows) {
                         throw grammar.fail(Diagnostic.error(
                                 "Invalid attribute name",
-                                "Before \"=\" a single name must stand, without labels.",
+                                "An attribute has a single name before \"=\" and cannot have labels.",
                                 grammar.range(type, grammar.tokens.last())));
                     }
                     grammar.reporter.error(
                             "Unexpected equals sign",
-                            "Between a block's labels and its \"{\" there is no \"=\".",
+                            "Remove the \"=\" between the block's labels and its \"{\".",
                             grammar.range(next));
                     grammar.tokens.read();
                 }
@@ -83,7 +86,7 @@ final class BlockParser {
                     grammar.tokens.read();
                     grammar.reporter.error(
                             "Opening brace on its own line",
-                            "The opening brace \"{\" of a block must stand on the same line as its type and labels.",
+                            "The opening brace \"{\" of a block must be on the same line as its type and labels.",
                             grammar.range(grammar.tokens.peek()));
                 }
             }
@@ -98,8 +101,7 @@ final class BlockParser {
         }
         throw grammar.fail(Diagnostic.error(
                 "Invalid block label",
-                "A label is plain text: \"${\" and \"%{\" are not possible here, since the name must be known before any value."
-                        + " For several blocks alike use for_each.",
+                "A label must be a literal string. It cannot contain \"${\" or \"%{\", because names are resolved" + " before values. To declare several similar blocks, use for_each.",
                 label.range()));
     }
 
@@ -108,9 +110,7 @@ final class BlockParser {
         boolean ends = found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END;
         Diagnostic problem = Diagnostic.error(
                 "Missing equals sign or brace",
-                "To set an attribute write \"" + name
-                        + " = value\". To open a block, \"{\" must follow on the same line, but" + " this is "
-                        + grammar.tokens.describe(found) + ".",
+                "To set an attribute, write \"" + name + " = value\". To open a block, put \"{\" on the same line. Found here: " + grammar.tokens.describe(found) + ".",
                 grammar.range(found));
         boolean oneLabel = ends && labels.size() == 1;
         return oneLabel
@@ -146,9 +146,7 @@ final class BlockParser {
 
     private String suspect(Block block) {
         if (outdented != null) {
-            return " A brace may be missing on or before line "
-                    + outdented.range().end().line() + ": the one there closes " + outdented.title()
-                    + ", opened on line " + outdented.range().start().line() + ", but is not indented like it.";
+            return " A brace may be missing on or before line " + outdented.range().end().line() + ": the brace there closes " + outdented.title() + ", opened on line " + outdented.range().start().line() + ", but its indentation does not match.";
         }
         int column = block.range().start().column();
         return block.body().blocks().stream()

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gathers the items of one body and refuses a second attribute of the same name. */
+/** Collects the attributes and blocks of one body and reports duplicate attributes. */
 final class BodyBuilder {
     private final Map<String, AttributeSyntax> attributes = new LinkedHashMap<>();
     private final List<Block> blocks = new ArrayList<>();
@@ -24,9 +24,7 @@ final class BodyBuilder {
         if (first != null) {
             reporter.error(
                     "Attribute redefined",
-                    "The attribute \"" + attribute.name() + "\" was already set on line "
-                            + first.range().start().line()
-                            + ". Each attribute may be set only once in the same place.",
+                    "The attribute \"" + attribute.name() + "\" was already set on line " + first.range().start().line() + ". Each attribute may be set only once.",
                     attribute.nameRange());
         }
     }

@@ -5,7 +5,9 @@ import io.skep.plans.hcl.lexer.TokenKind;
 import io.skep.plans.hcl.syntax.Body;
 import io.skep.plans.text.SourceRange;
 
-/** The items of a file or block, one after the other. An item that cannot be understood is passed over and the next one read. */
+/**
+ * Parses the items (attributes and blocks) of a file or block. After an invalid item, parsing resumes at the next one.
+ */
 final class BodyParser {
     private final ParseContext grammar;
     private final AttributeParser attributes;
@@ -27,14 +29,14 @@ final class BodyParser {
                 Token brace = grammar.tokens.read();
                 grammar.reporter.error(
                         "Unexpected closing brace",
-                        "No block is open here that \"}\" could close.",
+                        "There is no open block for this \"}\" to close.",
                         grammar.range(brace));
             }
         }
         return items.body(grammar.reporter.range(0, grammar.tokens.fullText().length()));
     }
 
-    /** The items of a block up to its closing brace or the end of the file, which is left to be read. */
+    /** Parses the items of a block up to its closing brace or the end of the file, without consuming that token. */
     Body block(Token open) {
         BodyBuilder items = new BodyBuilder();
         boolean oneLine = !grammar.tokens.at(TokenKind.NEWLINE);
@@ -70,7 +72,7 @@ final class BodyParser {
         } else if (next.kind() != TokenKind.NAME) {
             throw grammar.fail(
                     "Attribute or block expected",
-                    "Here a name must stand, followed by \"=\" and a value, or by labels and \"{\".");
+                    "Expected a name, followed by \"=\" and a value, or by labels and \"{\".");
         } else {
             switch (grammar.tokens.second().kind()) {
                 case BRACE_OPEN, QUOTE_OPEN, NAME -> items.add(blocks.parse());
@@ -93,8 +95,7 @@ final class BodyParser {
             case COMMA -> {
                 grammar.reporter.error(
                         "Unexpected comma",
-                        "Attributes and blocks are not separated by commas. Leave it out"
-                                + (oneLine ? "." : " and begin a new line."),
+                        "Attributes and blocks are not separated by commas. Remove the comma" + (oneLine ? "." : " and start a new line."),
                         grammar.range(next));
                 grammar.tokens.read();
             }

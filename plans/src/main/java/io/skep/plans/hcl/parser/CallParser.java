@@ -8,7 +8,7 @@ import io.skep.plans.text.SourceRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Function calls. */
+/** Parses function calls. */
 final class CallParser {
     private final ParseContext grammar;
 
@@ -25,13 +25,13 @@ final class CallParser {
             last = grammar.expect(
                     TokenKind.NAME,
                     "Invalid function name",
-                    "After \"::\" the rest of the function's name must follow.");
+                    "Expected the rest of the function name after \"::\".");
             name.append("::").append(grammar.tokens.written(last));
         }
         Token open = grammar.expect(
                 TokenKind.PARENTHESIS_OPEN,
                 "Missing opening parenthesis",
-                "A function's arguments stand in parentheses.");
+                "Function arguments must be enclosed in parentheses.");
         return arguments(name.toString(), grammar.range(first, last), open);
     }
 
@@ -52,9 +52,7 @@ final class CallParser {
                     grammar.expect(
                             TokenKind.COMMA,
                             "Missing comma",
-                            "Arguments of " + name + "(), called on line "
-                                    + grammar.range(open).start().line()
-                                    + ", are separated by commas, and \")\" ends them.");
+                            "Arguments of " + name + "(), called on line " + grammar.range(open).start().line() + ", must be separated by commas and followed by \")\".");
                 }
             }
             Token close = grammar.tokens.read();

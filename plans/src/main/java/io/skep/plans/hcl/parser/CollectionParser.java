@@ -14,7 +14,7 @@ import io.skep.plans.hcl.syntax.Variable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists in brackets and objects in braces; a {@code for} at the start makes them loops. */
+/** Parses lists in brackets and objects in braces. A leading {@code for} makes either one a for-expression. */
 final class CollectionParser {
     private final ParseContext grammar;
 
@@ -32,7 +32,10 @@ final class CollectionParser {
         }
     }
 
-    /** The specification has the word begin a loop there, whatever follows. */
+    /**
+     * Returns whether a for-expression starts here. According to the HCL specification, a leading {@code for} always
+     * starts one, whatever follows it.
+     */
     private boolean loopFollows() {
         return grammar.tokens.at("for");
     }
@@ -47,8 +50,7 @@ final class CollectionParser {
                 grammar.expect(
                         TokenKind.COMMA,
                         "Missing comma",
-                        "Items of the list opened on line "
-                                + grammar.range(open).start().line() + " are separated by commas, and \"]\" ends it.");
+                        "Items of the list opened on line " + grammar.range(open).start().line() + " must be separated by commas and followed by \"]\".");
             }
         }
         Token close = grammar.tokens.read();
@@ -82,9 +84,7 @@ final class CollectionParser {
             } else if (!grammar.tokens.at(TokenKind.BRACE_CLOSE)) {
                 throw grammar.fail(
                         "Missing comma",
-                        "Entries of the object opened on line "
-                                + grammar.range(open).start().line()
-                                + " are separated by commas or line breaks, and \"}\" ends it.");
+                        "Entries of the object opened on line " + grammar.range(open).start().line() + " must be separated by commas or line breaks and followed by \"}\".");
             }
         }
         Token close = grammar.tokens.read();
@@ -100,7 +100,7 @@ final class CollectionParser {
     private ObjectEntry entry() {
         Expression key = key();
         if (!grammar.tokens.at(TokenKind.ASSIGN) && !grammar.tokens.at(TokenKind.COLON)) {
-            throw grammar.fail("Missing value for key", "In an object a key is followed by \"=\" and its value.");
+            throw grammar.fail("Missing value for key", "An object key must be followed by \"=\" and a value.");
         }
         grammar.tokens.read();
         Expression value = grammar.expressions.parse();
@@ -137,8 +137,7 @@ final class CollectionParser {
     private ParseAbort ambiguous(Expression key) {
         return grammar.fail(Diagnostic.error(
                 "Ambiguous object key",
-                "To take the value of this expression as the key, put it in parentheses. To take it as it is written, put it"
-                        + " in quotes.",
+                "To use the value of this expression as the key, put it in parentheses." + " To use it as a literal name, put it in quotes.",
                 key.range()));
     }
 }

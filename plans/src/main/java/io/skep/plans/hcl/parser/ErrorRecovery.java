@@ -4,8 +4,9 @@ import io.skep.plans.hcl.lexer.Token;
 import io.skep.plans.hcl.lexer.TokenKind;
 
 /**
- * Finds where to go on after an item that could not be understood: behind its line where brackets balance, or else, since a missing
- * bracket is the likely reason, at the next line that looks like an item and is not indented further.
+ * Finds where to resume parsing after an invalid item. Parsing resumes at the end of the line on which the item's
+ * brackets balance. Because a missing bracket is a likely cause, it also resumes at the next line that looks like an
+ * item and is not indented further.
  */
 final class ErrorRecovery {
     private final ParseContext grammar;
@@ -16,7 +17,7 @@ final class ErrorRecovery {
         this.tokens = grammar.tokens;
     }
 
-    /** Moves on from the error, which is where the tokens stand, past the item that began at that index. */
+    /** Advances the token stream from the position of the error past the item that started at the given index. */
     void passOver(int start) {
         int error = Math.max(tokens.index(), start + 1);
         int column = column(start);
@@ -64,7 +65,7 @@ final class ErrorRecovery {
         };
     }
 
-    /** The index of the first token on the line of this one, but not before {@code limit}. */
+    /** Returns the index of the first token on the same line as the given one, but not less than {@code limit}. */
     private int firstOfLine(int index, int limit) {
         int first = index;
         while (first > limit && tokens.get(first - 1).kind() != TokenKind.NEWLINE) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Conditionals and operators. */
+/** Parses conditionals and unary and binary operators. */
 final class ExpressionParser {
     private static final Map<String, BinaryOperator> OPERATORS = Arrays.stream(BinaryOperator.values())
             .collect(Collectors.toMap(BinaryOperator::symbol, Function.identity()));
@@ -27,7 +27,7 @@ final class ExpressionParser {
         this.grammar = grammar;
     }
 
-    /** Any expression. */
+    /** Parses a complete expression. */
     Expression parse() {
         grammar.enter();
         try {
@@ -49,7 +49,7 @@ final class ExpressionParser {
         return new Conditional(condition, whenTrue, whenFalse, condition.range().to(whenFalse.range()));
     }
 
-    /** Operators of at least this precedence, by climbing. */
+    /** Parses binary operators of at least the given precedence, using precedence climbing. */
     private Expression binary(int lowest) {
         Expression left = unary();
         BinaryOperator operator = nextOperator();

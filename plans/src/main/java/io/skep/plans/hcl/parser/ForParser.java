@@ -7,11 +7,14 @@ import io.skep.plans.hcl.syntax.ForObject;
 import io.skep.plans.hcl.syntax.ForTuple;
 import org.jspecify.annotations.Nullable;
 
-/** For-expressions in brackets and braces, and the part they share with the template directive. */
+/**
+ * Parses for-expressions in brackets and braces, and the header that they share with the {@code for} template
+ * directive.
+ */
 final class ForParser {
     static final String SUMMARY = "Invalid for-expression";
 
-    /** {@code for key, value in collection}, where the key may be absent. */
+    /** The header {@code for key, value in collection}. The key is null if only one name is given. */
     record Intro(@Nullable String key, String value, Expression collection) {}
 
     private final ParseContext grammar;
@@ -26,7 +29,7 @@ final class ForParser {
         if (grammar.tokens.at(TokenKind.ARROW)) {
             throw grammar.fail(
                     SUMMARY,
-                    "A for-expression in brackets makes a list and has no keys. Use braces to make an object.");
+                    "A for-expression in brackets produces a list, which has no keys. Use braces to produce an object.");
         }
         Expression condition = condition();
         Token close = close(TokenKind.BRACKET_CLOSE, "]", open);
@@ -40,8 +43,7 @@ final class ForParser {
         grammar.expect(
                 TokenKind.ARROW,
                 SUMMARY,
-                "A for-expression in braces makes an object: key and value are written \"key => value\". Use brackets to"
-                        + " make a list.");
+                "A for-expression in braces produces an object and requires \"key => value\"." + " Use brackets to produce a list.");
         Expression value = grammar.expressions.parse();
         boolean grouping = grammar.tokens.at(TokenKind.ELLIPSIS);
         if (grouping) {
@@ -60,7 +62,7 @@ final class ForParser {
                 grammar.range(open, close));
     }
 
-    /** Reads from {@code for} to the end of the collection. */
+    /** Parses the header, from {@code for} to the end of the collection expression. */
     Intro intro() {
         grammar.tokens.read();
         String first = name();
@@ -70,7 +72,7 @@ final class ForParser {
             second = name();
         }
         if (!grammar.tokens.at("in")) {
-            throw grammar.fail(SUMMARY, "After the names \"in\" and the collection must follow.");
+            throw grammar.fail(SUMMARY, "Expected \"in\" and a collection after the variable names.");
         }
         grammar.tokens.read();
         Expression collection = grammar.expressions.parse();
@@ -79,13 +81,13 @@ final class ForParser {
 
     private Intro introWithColon() {
         Intro intro = intro();
-        grammar.expect(TokenKind.COLON, SUMMARY, "After the collection a colon and the result must follow.");
+        grammar.expect(TokenKind.COLON, SUMMARY, "Expected a colon and the result expression after the collection.");
         return intro;
     }
 
     private String name() {
         return grammar.tokens.written(grammar.expect(
-                TokenKind.NAME, SUMMARY, "After \"for\" one or two names must follow, separated by a comma."));
+                TokenKind.NAME, SUMMARY, "Expected one or two variable names, separated by a comma, after \"for\"."));
     }
 
     private @Nullable Expression condition() {

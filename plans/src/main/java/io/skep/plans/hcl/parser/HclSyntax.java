@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads HCL. Nothing is thrown whatever the text: errors are added to the diagnostics, several per file, and what could be understood is
- * returned. The time taken grows linearly with the text. See the HCL native syntax specification.
+ * Parses HCL as defined by the HCL native syntax specification, in linear time. Invalid input never causes an
+ * exception: errors are added to the diagnostics, possibly several per file, and the parts that could be parsed are
+ * returned.
  */
 public final class HclSyntax {
     private HclSyntax() {}
 
-    /** Reads a whole file of attributes and blocks. */
+    /** Parses a whole file of attributes and blocks. */
     public static Document parseHcl(SourceFile source, Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
         Body body = ParseContext.ofFile(SourceFragment.of(source), found).bodies.file();
@@ -29,18 +30,21 @@ public final class HclSyntax {
         return new Document(source, body);
     }
 
-    /** All tokens of a file, comments included, for who works on the text itself; the last one is the end. */
+    /**
+     * Returns all tokens of a file, including comments, for tools that work on the source text. The last token is
+     * {@code END}.
+     */
     public static List<Token> tokens(SourceFile source, Diagnostics diagnostics) {
         SyntaxErrors reporter = new SyntaxErrors(SourceFragment.of(source), diagnostics);
         return CommentScanner.amid(source.text(), Lexer.code(source.text(), reporter));
     }
 
-    /** Reads a single expression, which may go over several lines; empty where it is wrong. */
+    /** Parses a single expression, which may span several lines. Returns empty if it is invalid. */
     public static Optional<Expression> parseExpression(SourceFile source, Diagnostics diagnostics) {
         return parseExpression(SourceFragment.of(source), diagnostics);
     }
 
-    /** Reads a single expression found inside another syntax. */
+    /** Parses a single expression that is embedded in another syntax. */
     public static Optional<Expression> parseExpression(SourceFragment fragment, Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
         ParseContext grammar = ParseContext.ofExpression(fragment, found);
@@ -49,12 +53,15 @@ public final class HclSyntax {
         return found.hasErrors() ? Optional.empty() : expression;
     }
 
-    /** Reads a text as a template: it is itself but for <code>${...}</code> and <code>%{...}</code>; empty where it is wrong. */
+    /**
+     * Parses text as a template, in which everything except <code>${...}</code> and <code>%{...}</code> is literal.
+     * Returns empty if it is invalid.
+     */
     public static Optional<Expression> parseTemplate(SourceFile source, Diagnostics diagnostics) {
         return parseTemplate(SourceFragment.of(source), diagnostics);
     }
 
-    /** Reads a template found inside another syntax. */
+    /** Parses a template that is embedded in another syntax. */
     public static Optional<Expression> parseTemplate(SourceFragment fragment, Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
         ParseContext grammar = ParseContext.ofTemplate(fragment, found);
@@ -73,7 +80,7 @@ public final class HclSyntax {
             Expression expression = TreeDepth.checked(grammar, grammar.expressions::parse);
             if (!grammar.tokens.at(TokenKind.END)) {
                 throw grammar.fail(
-                        "Extra characters after expression", "The expression is complete, but more follows.");
+                        "Extra characters after expression", "Expected the input to end after the expression.");
             }
             return Optional.of(expression);
         } catch (ParseAbort reported) {

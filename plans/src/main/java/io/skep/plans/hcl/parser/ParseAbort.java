@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.parser;
 
-/** Leaves a construct that cannot be understood; what is wrong has been reported. Caught where the parser can go on. */
+/** Aborts parsing of an invalid construct after its error has been reported. Caught where the parser can recover. */
 final class ParseAbort extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -12,11 +12,11 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 
 /**
- * One parse: the tokens, where errors go, and the parsers of each level, which call each other through here. Construct after construct
- * is read by recursive descent, to a limited depth so that no input overflows the stack.
+ * The state of one parse: the token stream, the error reporter, and the recursive-descent parsers for each construct,
+ * which call each other through this object. Nesting depth is limited so that no input can overflow the stack.
  */
 final class ParseContext {
-    /** More than anyone nests by hand. */
+    /** The nesting limit, far above what handwritten files need. */
     static final int DEEPEST = 200;
 
     final TokenStream tokens;
@@ -64,7 +64,7 @@ final class ParseContext {
         return new ParseContext(new TokenStream(fragment.text(), tokens, true), reporter);
     }
 
-    /** Goes one level down; every call is paired with {@link #leave} in a finally block. */
+    /** Enters one nesting level. Every call must be paired with {@link #leave} in a finally block. */
     void enter() {
         depth++;
         if (depth > DEEPEST) {
@@ -91,7 +91,7 @@ final class ParseContext {
         return reporter.range(first.start(), last.end());
     }
 
-    /** Reads a token of this kind or reports and gives up. */
+    /** Consumes a token of the given kind, or reports an error and aborts. */
     Token expect(TokenKind kind, String summary, String detail) {
         if (!tokens.at(kind)) {
             throw fail(summary, detail);
@@ -99,7 +99,10 @@ final class ParseContext {
         return tokens.read();
     }
 
-    /** Where the file ends or an attribute begins inside brackets, the bracket is the place to show. */
+    /**
+     * Aborts if the file ends or an attribute starts before a bracket is closed. The error points at the opening
+     * bracket.
+     */
     void refuseEnd(Token open, String what) {
         Token next = tokens.peek();
         boolean attribute =
@@ -113,18 +116,18 @@ final class ParseContext {
                     : "line " + range(next).start().line() + ", where an attribute seems to begin";
             throw fail(Diagnostic.error(
                     "Unclosed " + what,
-                    "There is nothing to close this " + what + " before " + place + ".",
+                    "This " + what + " is not closed before " + place + ".",
                     range(open)));
         }
     }
 
-    /** Reports an error at the next token, telling what stands there; the result is to be thrown. */
+    /** Reports an error that describes the next token, and returns the exception for the caller to throw. */
     ParseAbort fail(String summary, String detail) {
         Token found = tokens.peek();
         return fail(Diagnostic.error(summary, detail + " Found here: " + tokens.describe(found) + ".", range(found)));
     }
 
-    /** Reports an error; the result is to be thrown. */
+    /** Reports an error and returns the exception for the caller to throw. */
     ParseAbort fail(Diagnostic diagnostic) {
         reporter.add(diagnostic);
         return new ParseAbort();

@@ -10,7 +10,7 @@ import io.skep.plans.hcl.syntax.TemplateWrap;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 
-/** Quoted strings, heredocs and bare templates. */
+/** Parses quoted strings, heredocs and bare templates. */
 final class TemplateParser {
     private final ParseContext grammar;
 
@@ -20,7 +20,7 @@ final class TemplateParser {
 
     Expression quoted() {
         Token open = grammar.tokens.read();
-        // Nearly all strings are one piece of text.
+        // Fast path: nearly all strings are a single text token.
         if (grammar.tokens.at(TokenKind.TEXT) && grammar.tokens.second().kind() == TokenKind.QUOTE_CLOSE) {
             String text = grammar.escapes.resolve(grammar.tokens.fullText(), grammar.tokens.read(), true);
             return new Literal.Text(text, grammar.range(open, grammar.tokens.read()));
@@ -38,14 +38,14 @@ final class TemplateParser {
         return expression(pieces, grammar.range(open, close));
     }
 
-    /** All the tokens as one template. */
+    /** Parses all remaining tokens as one template. */
     Expression bare() {
         List<TemplatePiece> pieces = TemplatePieceReader.read(grammar, TokenKind.END, false, false);
         return unwrapped(
                 pieces, grammar.reporter.range(0, grammar.tokens.fullText().length()));
     }
 
-    /** What stands after <code>%{</code>, without the closing brace. */
+    /** Parses the directive after <code>%{</code>, without consuming the closing brace. */
     TemplatePiece directive(Token open) {
         SourceRange range = grammar.range(open);
         Token keyword = grammar.tokens.peek();
@@ -62,8 +62,7 @@ final class TemplateParser {
             default ->
                 throw grammar.fail(
                         "Invalid template directive",
-                        "After \"%{\" one of if, else, endif, for and endfor must follow. To get the characters \"%{\" as they"
-                                + " are, write \"%%{\".");
+                        "Expected one of if, else, endif, for or endfor after \"%{\"." + " To use the characters \"%{\" literally, write \"%%{\".");
         };
     }
 
@@ -72,7 +71,10 @@ final class TemplateParser {
         return piece;
     }
 
-    /** A template that is one interpolation and nothing else has that interpolation's value. */
+    /**
+     * Builds the expression for a template. A template that consists of a single interpolation has the value of that
+     * interpolation.
+     */
     private Expression unwrapped(List<TemplatePiece> pieces, SourceRange range) {
         boolean sole = pieces.size() == 1;
         return sole && pieces.getFirst() instanceof TemplatePiece.Value value

@@ -3,14 +3,14 @@ package io.skep.plans.hcl.parser;
 import io.skep.plans.hcl.syntax.Expression;
 import io.skep.plans.text.SourceRange;
 
-/** A template read flat, before directives are put around what they enclose. */
+/** An element of a template in flat form, before directives are nested around the content they enclose. */
 sealed interface TemplatePiece {
     SourceRange range();
 
     /**
-     * Text with escapes resolved.
+     * Literal text with its escapes resolved.
      *
-     * @param startsLine the text stands at the start of a heredoc's line
+     * @param startsLine whether the text is at the start of a heredoc line
      */
     record Text(String value, boolean startsLine, SourceRange range) implements TemplatePiece {
         Text with(String other) {

@@ -8,7 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Reads a template's tokens into flat pieces, takes the indent off where asked and applies the trim markers. */
+/**
+ * Reads a template's tokens into flat pieces, removes the indentation of an indented heredoc, and applies the {@code ~}
+ * trim markers.
+ */
 final class TemplatePieceReader {
     private final ParseContext grammar;
     private final boolean quoted;
@@ -22,7 +25,7 @@ final class TemplatePieceReader {
         this.quoted = quoted;
     }
 
-    /** Reads up to, not including, the closing token. */
+    /** Reads pieces up to the closing token, without consuming it. */
     static List<TemplatePiece> read(ParseContext grammar, TokenKind closing, boolean quoted, boolean dedent) {
         TemplatePieceReader reader = new TemplatePieceReader(grammar, quoted);
         boolean before = grammar.tokens.heedNewlines(true);
@@ -68,7 +71,7 @@ final class TemplatePieceReader {
             close = grammar.expect(
                     TokenKind.SEQUENCE_CLOSE,
                     "Extra characters in template sequence",
-                    "Here \"}\" must end what \"" + grammar.tokens.written(open) + "\" opened.");
+                    "Expected \"}\" to close the \"" + grammar.tokens.written(open) + "\" sequence.");
         } finally {
             grammar.tokens.heedNewlines(before);
         }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Puts directives around the pieces they enclose and joins neighbouring texts. */
+/** Builds a tree from flat template pieces by nesting content inside its directives and merging adjacent text. */
 final class TemplateTreeBuilder {
     private final ParseContext grammar;
     private final List<TemplatePiece> pieces;
@@ -26,7 +26,7 @@ final class TemplateTreeBuilder {
         return parts;
     }
 
-    /** Reads parts up to the first piece that ends or divides the directive around them. */
+    /** Builds parts up to the first piece that ends the enclosing directive or starts its else branch. */
     private List<TemplatePart> parts(@Nullable TemplatePiece around) {
         grammar.enter();
         try {
@@ -106,7 +106,7 @@ final class TemplateTreeBuilder {
         boolean loop = directive instanceof TemplatePiece.For;
         return Diagnostic.error(
                 "Unclosed template directive",
-                "There is no \"%{ " + (loop ? "endfor" : "endif") + " }\" for this before the end of the template.",
+                "This directive has no matching \"%{ " + (loop ? "endfor" : "endif") + " }\" before the end of the template.",
                 directive.range());
     }
 
@@ -116,14 +116,14 @@ final class TemplateTreeBuilder {
             case TemplatePiece.EndIf _ -> misplaced(piece, "endif", "if");
             case TemplatePiece.Else _ -> misplaced(piece, "else", "if");
             case TemplatePiece.Text _, TemplatePiece.Value _, TemplatePiece.If _, TemplatePiece.For _ ->
-                throw new IllegalStateException("ends nothing");
+                throw new IllegalStateException("Not an else, endif or endfor directive");
         };
     }
 
     private static Diagnostic misplaced(TemplatePiece piece, String written, String opener) {
         return Diagnostic.error(
                 "Unexpected template directive",
-                "At this place no \"%{ " + opener + " }\" is open that \"" + written + "\" could belong to.",
+                "This \"" + written + "\" has no matching \"%{ " + opener + " }\".",
                 piece.range());
     }
 }

@@ -9,7 +9,7 @@ import io.skep.plans.hcl.syntax.Parentheses;
 import io.skep.plans.hcl.syntax.Variable;
 import io.skep.plans.text.SourceRange;
 
-/** The innermost level: literals, names, calls, parentheses, strings and collections. */
+/** Parses terms, the innermost level of the grammar: literals, names, calls, parentheses, strings and collections. */
 final class TermParser {
     static final String LINE_BREAK_ADVICE = "To continue on another line, put parentheses around the whole expression.";
 
@@ -76,11 +76,10 @@ final class TermParser {
         if (found.kind() == TokenKind.NEWLINE || found.kind() == TokenKind.END) {
             return grammar.fail(Diagnostic.error(
                     summary,
-                    "A value must follow here, but this is " + grammar.tokens.describe(found) + ". "
-                            + LINE_BREAK_ADVICE,
+                    "Expected a value, but found " + grammar.tokens.describe(found) + ". " + LINE_BREAK_ADVICE,
                     grammar.range(found)));
         }
         return grammar.fail(
-                summary, "A value must stand here: a string in quotes, a number, a name, a list or the like.");
+                summary, "Expected a value, such as a quoted string, a number, a name or a list.");
     }
 }

@@ -6,11 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The tokens and the place the parser has reached. Where line breaks mean nothing (inside parentheses and brackets) they are passed over. */
+/**
+ * The tokens and the parser's current position in them. Newlines are skipped where they are not significant, inside
+ * parentheses and brackets.
+ */
 final class TokenStream {
     private final String text;
     private final Token[] tokens;
-    /** A file says the same few names again and again; its tree keeps each once. */
+    /** Interns token text. A file repeats the same few names many times, and its syntax tree stores each only once. */
     private final Map<String, String> words = new HashMap<>();
 
     private int next;
@@ -22,7 +25,7 @@ final class TokenStream {
         this.heedsNewlines = heedsNewlines;
     }
 
-    /** Sets whether line breaks are seen and gives what it was before. */
+    /** Sets whether newlines are significant, and returns the previous setting. */
     boolean heedNewlines(boolean heeds) {
         boolean before = heedsNewlines;
         heedsNewlines = heeds;
@@ -33,13 +36,13 @@ final class TokenStream {
         return tokens[skipNewlines(next)];
     }
 
-    /** The token after {@link #peek}. */
+    /** Returns the token after {@link #peek}. */
     Token second() {
         int first = skipNewlines(next);
         return tokens[skipNewlines(Math.min(first + 1, tokens.length - 1))];
     }
 
-    /** The token after {@link #second}, where line breaks are heeded. */
+    /** Returns the token after {@link #second}. Valid only while newlines are significant. */
     Token third() {
         return tokens[Math.min(next + 2, tokens.length - 1)];
     }
@@ -50,7 +53,7 @@ final class TokenStream {
         return tokens[index];
     }
 
-    /** The token last read. */
+    /** Returns the most recently consumed token. */
     Token last() {
         return tokens[Math.max(0, next - 1)];
     }
@@ -70,7 +73,7 @@ final class TokenStream {
         return peek().kind() == kind;
     }
 
-    /** True where the next token is this name or this operator. */
+    /** Returns whether the next token is the given name or operator. */
     boolean at(String written) {
         return is(peek(), written);
     }
@@ -106,7 +109,7 @@ final class TokenStream {
         next = Math.min(index, tokens.length - 1);
     }
 
-    /** How a message names a token: in quotes as written, or in words. */
+    /** Describes a token for use in a message, either quoted as written or in words. */
     String describe(Token token) {
         return switch (token.kind()) {
             case NEWLINE -> "the end of the line";

@@ -12,7 +12,7 @@ import io.skep.plans.hcl.syntax.Literal;
 import io.skep.plans.hcl.syntax.SplatItem;
 import io.skep.plans.text.SourceRange;
 
-/** A term and what follows it: attributes, indexes and splats. */
+/** Parses a term and the traversal steps after it: attribute accesses, indexes and splats. */
 final class TraversalParser {
     private static final String BAD_ATTRIBUTE = "Invalid attribute name";
 
@@ -67,10 +67,8 @@ final class TraversalParser {
         }
         if (name.kind() != TokenKind.NAME) {
             String detail = name.kind() == TokenKind.QUOTE_OPEN || name.kind() == TokenKind.INTERPOLATION_OPEN
-                    ? "After a dot the name of an attribute must follow, without quotes. For a name with other characters"
-                            + " write brackets instead of the dot: [\"name\"]."
-                    : "After a dot the name of an attribute must follow, but this is " + grammar.tokens.describe(name)
-                            + ".";
+                    ? "After a dot, write the attribute name without quotes. If the name contains other characters," + " use brackets instead of the dot: [\"name\"]."
+                    : "Expected an attribute name after the dot, but found " + grammar.tokens.describe(name) + ".";
             throw grammar.fail(Diagnostic.error(BAD_ATTRIBUTE, detail, grammar.range(dot)));
         }
         grammar.tokens.read();
@@ -78,7 +76,10 @@ final class TraversalParser {
                 source, grammar.tokens.written(name), range, source.range().to(range));
     }
 
-    /** {@code list.0}; in {@code list.0.1} the lexer has seen the number 0.1, which is refused as in Terraform. */
+    /**
+     * Parses the legacy index syntax {@code list.0}. In {@code list.0.1} the lexer sees the number 0.1, which is
+     * rejected as in Terraform.
+     */
     private Expression legacyIndex(Expression source, Token number) {
         String written = grammar.tokens.written(number);
         SourceRange range = grammar.range(number);
@@ -91,8 +92,7 @@ final class TraversalParser {
         if (!written.chars().allMatch(Character::isDigit)) {
             throw grammar.fail(Diagnostic.error(
                     BAD_ATTRIBUTE,
-                    "After a dot a single whole number may stand. Use brackets to index: " + "["
-                            + written.replace(".", "][") + "].",
+                    "Only a single whole number may follow a dot. Use brackets to index: " + "[" + written.replace(".", "][") + "].",
                     range));
         }
         Expression key = new Literal.Decimal(written, range);

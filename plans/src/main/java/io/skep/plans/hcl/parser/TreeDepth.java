@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * Long chains such as {@code 1 + 1 + 1 ...} are read in a loop, not by recursion, and yet give a tree that is as high as they are long.
- * Who walks the tree recurses, so its height is limited too.
+ * Limits the height of expression trees. Long chains such as {@code 1 + 1 + 1 ...} are parsed in a loop, but produce a
+ * tree as tall as the chain is long, which would overflow the stack of code that walks the tree recursively.
  */
 final class TreeDepth {
     private static final int HIGHEST = 1000;
@@ -20,7 +20,7 @@ final class TreeDepth {
     static Expression checked(ParseContext grammar, Supplier<Expression> parser) {
         int start = grammar.tokens.index();
         Expression expression = parser.get();
-        // A tree cannot be higher than it has tokens, so nearly every expression is spared the walk.
+        // A tree cannot be taller than its number of tokens, so nearly all expressions skip the check.
         if (grammar.tokens.index() - start > HIGHEST) {
             check(grammar, expression);
         }
@@ -35,9 +35,7 @@ final class TreeDepth {
             if (node.height() > HIGHEST) {
                 throw grammar.fail(Diagnostic.error(
                         "Expression too long",
-                        "More than " + HIGHEST
-                                + " operators or steps follow each other here. Use a list or locals to split"
-                                + " this up.",
+                        "This expression chains more than " + HIGHEST + " operators or traversal steps. Use a list or locals to split it up.",
                         root.range()));
             }
             node.expression().children().forEach(child -> open.push(new Node(child, node.height() + 1)));

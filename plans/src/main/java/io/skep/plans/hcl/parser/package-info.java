@@ -1,8 +1,9 @@
 /**
- * Reads the HCL native syntax: a lexer with a mode for code, quoted strings and heredocs, and a recursive-descent parser that goes on
- * after an error. {@link io.skep.plans.hcl.parser.HclSyntax} is the way in. Two deliberate differences from the reference implementation: a
- * block written on one line may hold several attributes and blocks, and the indent of a {@code <<-} heredoc is taken off before trim
- * markers act.
+ * A recursive-descent parser for the HCL native syntax that recovers from errors. {@link
+ * io.skep.plans.hcl.parser.HclSyntax} is the entry point.
+ *
+ * <p>It deliberately differs from the reference implementation in two ways: a single-line block may contain several
+ * attributes and blocks, and the indentation of a {@code <<-} heredoc is removed before trim markers are applied.
  */
 @NullMarked
 package io.skep.plans.hcl.parser;

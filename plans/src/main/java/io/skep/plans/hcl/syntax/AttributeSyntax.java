@@ -3,7 +3,7 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 
 /**
- * {@code name = expression}.
+ * An attribute definition, {@code name = expression}.
  *
  * @param range from the name to the end of the expression
  */

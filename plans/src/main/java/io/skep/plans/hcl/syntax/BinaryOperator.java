@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.syntax;
 
-/** The operators with two operands, all associating to the left. */
+/** The binary operators. All are left-associative. */
 public enum BinaryOperator {
     OR("||", 1),
     AND("&&", 2),
@@ -28,7 +28,7 @@ public enum BinaryOperator {
         return symbol;
     }
 
-    /** From 1 (binds loosest) to 6 (tightest). */
+    /** Returns the precedence, from 1 (lowest) to 6 (highest). */
     public int precedence() {
         return precedence;
     }

@@ -4,9 +4,9 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 
 /**
- * {@code type "label" { body }}.
+ * A block, {@code type "label" { body }}.
  *
- * @param header from the type to the last label, the part to underline when the block as a whole is meant
+ * @param header the range from the type to the last label, which diagnostics about the whole block underline
  * @param range from the type to the closing brace
  */
 public record Block(String type, SourceRange typeRange, List<Label> labels, Body body, SourceRange header, SourceRange range) {
@@ -14,7 +14,7 @@ public record Block(String type, SourceRange typeRange, List<Label> labels, Body
         labels = List.copyOf(labels);
     }
 
-    /** Type and quoted labels as in a message, for instance {@code host "bravo"}. */
+    /** Returns the type and quoted labels for use in messages, such as {@code host "bravo"}. */
     public String title() {
         StringBuilder title = new StringBuilder(type);
         labels.forEach(label -> title.append(" \"").append(label.text()).append('"'));

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The inside of a file or block: attributes and blocks, each in the order written. Attribute names are unique; of a repeated name the
- * first is kept and the reader has reported the others.
+ * The content of a file or block: its attributes and blocks, each in source order. Attribute names are unique; for a
+ * duplicate name, the parser keeps the first definition and reports the others.
  *
- * @param range what lies between the braces, or the whole file
+ * @param range the range between the braces, or the whole file
  */
 public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceRange range) {
     public Body {
@@ -17,9 +17,9 @@ public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceR
         blocks = List.copyOf(blocks);
     }
 
-    /** The attribute of that name, if it is there. */
+    /** Returns the attribute with the given name, if present. */
     public Optional<AttributeSyntax> attribute(String name) {
-        for (AttributeSyntax each : attributes) { // asked for each name of each block: a stream would cost more than the rest
+        for (AttributeSyntax each : attributes) { // Hot path, run for each name of each block: a stream would dominate the cost.
             if (each.name().equals(name)) {
                 return Optional.of(each);
             }
@@ -27,7 +27,7 @@ public record Body(List<AttributeSyntax> attributes, List<Block> blocks, SourceR
         return Optional.empty();
     }
 
-    /** All blocks of that type, in the order written; the list is the caller's own. */
+    /** Returns all blocks of the given type in source order, as a new list that the caller may modify. */
     public List<Block> blocks(String type) {
         List<Block> found = new ArrayList<>();
         for (Block each : blocks) {

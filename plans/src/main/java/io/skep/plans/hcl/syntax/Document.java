@@ -2,5 +2,8 @@ package io.skep.plans.hcl.syntax;
 
 import io.skep.plans.text.SourceFile;
 
-/** One file, read: its text and its top-level body. Where reading met errors the body holds what could be understood. */
+/**
+ * A parsed file: its source text and its top-level body. If the file has errors, the body contains the parts that could
+ * be parsed.
+ */
 public record Document(SourceFile source, Body body) {}

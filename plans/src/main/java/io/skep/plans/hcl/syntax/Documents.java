@@ -6,7 +6,10 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.Optional;
 
-/** The documents of one topology, as what messages quote from. Where blocks nest, the innermost around a place is its context. */
+/**
+ * The parsed files of one topology, from which diagnostics quote source lines. The context of a range is the innermost
+ * block that encloses it.
+ */
 public record Documents(List<Document> documents) implements Sources {
     public Documents {
         documents = List.copyOf(documents);

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Anything that has a value. The set is closed: evaluators switch over it without a default. See the HCL native syntax specification,
- * section "Expressions", for what each form means.
+ * An HCL expression. The interface is sealed so that evaluators can switch over it without a default case. The
+ * "Expressions" section of the HCL native syntax specification defines each form.
  */
 public sealed interface Expression
         permits Literal,
@@ -30,10 +30,13 @@ public sealed interface Expression
                 ForObject,
                 Parentheses {
 
-    /** Exactly the characters of this expression, quotes, brackets and parentheses of its own included. */
+    /** Returns the exact range of this expression, including its own quotes, brackets or parentheses. */
     SourceRange range();
 
-    /** The expressions directly inside, in the order written. Says nothing of scopes: a for-expression's own names are not marked. */
+    /**
+     * Returns the direct subexpressions in source order. Scopes are ignored: variables bound by a for-expression are
+     * not distinguished from other variables.
+     */
     default List<Expression> children() {
         return switch (this) {
             case Literal _, Variable _, SplatItem _ -> List.of();

@@ -3,7 +3,10 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 import org.jspecify.annotations.Nullable;
 
-/** {@code {for k, v in collection : key => value... if condition}}; where {@code grouping}, values of one key are gathered in a list. */
+/**
+ * A for-expression that produces an object, {@code {for k, v in collection : key => value... if condition}}. If {@code
+ * grouping} is set, values with the same key are collected in a list.
+ */
 public record ForObject(
         @Nullable String keyVariable,
         String valueVariable,

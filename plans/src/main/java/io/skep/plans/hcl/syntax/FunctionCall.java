@@ -3,7 +3,10 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 
-/** {@code name(a, b)}; a namespaced name keeps its {@code ::}. Where {@code expandFinal}, the last argument is a list whose elements are the arguments. */
+/**
+ * A function call, {@code name(a, b)}. A namespaced name keeps its {@code ::}. If {@code expandFinal} is set, the last
+ * argument is a list that is expanded into separate arguments.
+ */
 public record FunctionCall(String name, SourceRange nameRange, List<Expression> arguments, boolean expandFinal, SourceRange range)
         implements Expression {
     public FunctionCall {

@@ -2,5 +2,5 @@ package io.skep.plans.hcl.syntax;
 
 import io.skep.plans.text.SourceRange;
 
-/** {@code source.name}. */
+/** An attribute access, {@code source.name}. */
 public record GetAttribute(Expression source, String name, SourceRange nameRange, SourceRange range) implements Expression {}

@@ -2,5 +2,8 @@ package io.skep.plans.hcl.syntax;
 
 import io.skep.plans.text.SourceRange;
 
-/** {@code source[key]}, or {@code source.0} where {@code legacy}; the key of the legacy form is a number literal. */
+/**
+ * An index operation, {@code source[key]}. If {@code legacy} is set, it is written {@code source.0} and the key is a
+ * number literal.
+ */
 public record GetIndex(Expression source, Expression key, boolean legacy, SourceRange range) implements Expression {}

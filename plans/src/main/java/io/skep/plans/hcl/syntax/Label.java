@@ -3,9 +3,9 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 
 /**
- * One label of a block.
+ * A block label.
  *
- * @param text without quotes, escapes resolved
- * @param range with the quotes
+ * @param text the label without quotes and with escapes resolved
+ * @param range the range of the label, including its quotes
  */
 public record Label(String text, SourceRange range) {}

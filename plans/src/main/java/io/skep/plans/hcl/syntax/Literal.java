@@ -4,21 +4,27 @@ import io.skep.plans.text.SourceRange;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** A value written out. A quoted string or heredoc without any {@code ${...}} or {@code %{...}} is a literal, not a {@link Template}. */
+/**
+ * A literal value. A quoted string or heredoc without any {@code ${...}} or {@code %{...}} is a literal, not a {@link
+ * Template}.
+ */
 public sealed interface Literal extends Expression {
-    /** A string; escapes are resolved, and the text is otherwise as written (not normalised). */
+    /** A string literal. Escapes are resolved, but the text is not normalized. */
     record Text(String value, SourceRange range) implements Literal {}
 
-    /** A number, exactly as written, in a spelling that {@link BigDecimal} reads or with YAML's prefix {@code 0x} or {@code 0o}: no rounding whatever its size. */
+    /**
+     * A number literal, stored exactly as written and never rounded. The text is in a format that {@link BigDecimal}
+     * accepts, or has the YAML prefix {@code 0x} or {@code 0o}.
+     */
     record Decimal(String written, SourceRange range) implements Literal {
-        /** The number. */
+        /** Returns the exact numeric value. */
         public BigDecimal value() {
             return hasPrefix()
                     ? new BigDecimal(new BigInteger(written.substring(2), written.startsWith("0x") ? 16 : 8))
                     : new BigDecimal(written);
         }
 
-        /** Whether it is written in another base than ten. */
+        /** Returns whether the number is written in hexadecimal or octal. */
         public boolean hasPrefix() {
             return written.startsWith("0x") || written.startsWith("0o");
         }

@@ -4,9 +4,9 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 
 /**
- * {@code {a = 1, (b) = 2}}.
+ * An object expression, {@code {a = 1, (b) = 2}}.
  *
- * @param distinct whether a key that comes twice is an error, as in YAML and JSON; in HCL the last counts
+ * @param distinct whether a duplicate key is an error, as in YAML and JSON; in HCL the last entry wins
  */
 public record ObjectConstructor(List<ObjectEntry> entries, boolean distinct, SourceRange range) implements Expression {
     public ObjectConstructor {

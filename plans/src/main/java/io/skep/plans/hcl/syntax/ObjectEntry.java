@@ -3,7 +3,7 @@ package io.skep.plans.hcl.syntax;
 import io.skep.plans.text.SourceRange;
 
 /**
- * One {@code key = value} of an object. A bare name as the key is given as {@link Literal.Text}.
+ * One {@code key = value} entry of an object. A bare name used as the key is represented as {@link Literal.Text}.
  *
  * @param range from the key to the end of the value
  */

@@ -2,5 +2,8 @@ package io.skep.plans.hcl.syntax;
 
 import io.skep.plans.text.SourceRange;
 
-/** The element at hand inside the {@code each} of the nearest enclosing splat. Its range is that of the splat sign. */
+/**
+ * A placeholder for the current element in the {@code each} expression of the nearest enclosing splat. Its range is
+ * that of the splat operator.
+ */
 public record SplatItem(SourceRange range) implements Expression {}

@@ -5,17 +5,23 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A piece of a {@link Template}. Trim markers ({@code ~}) are already applied to the neighbouring texts, heredoc indent is removed. */
+/**
+ * A part of a {@link Template}. Trim markers ({@code ~}) have already been applied to the adjacent text, and heredoc
+ * indentation has been removed.
+ */
 public sealed interface TemplatePart {
     SourceRange range();
 
-    /** Text as it is, escapes resolved. */
+    /** Literal text with its escapes resolved. */
     record Text(String value, SourceRange range) implements TemplatePart {}
 
-    /** {@code ${expression}}. */
+    /** An interpolation, {@code ${expression}}. */
     record Interpolation(Expression expression, SourceRange range) implements TemplatePart {}
 
-    /** {@code %{if condition}...%{else}...%{endif}}; {@code whenFalse} is empty where there is no else. */
+    /**
+     * The directive {@code %{if condition}...%{else}...%{endif}}. {@code whenFalse} is empty if there is no else
+     * branch.
+     */
     record IfDirective(Expression condition, List<TemplatePart> whenTrue, List<TemplatePart> whenFalse, SourceRange range)
             implements TemplatePart {
         public IfDirective {
@@ -24,7 +30,10 @@ public sealed interface TemplatePart {
         }
     }
 
-    /** {@code %{for key, value in collection}...%{endfor}}; {@code keyVariable} is null where only one name is given. */
+    /**
+     * The directive {@code %{for key, value in collection}...%{endfor}}. {@code keyVariable} is null if only one name
+     * is given.
+     */
     record ForDirective(
             @Nullable String keyVariable,
             String valueVariable,
@@ -37,7 +46,7 @@ public sealed interface TemplatePart {
         }
     }
 
-    /** The expressions in this part, at any depth of directives, in the order written. */
+    /** Returns the expressions in this part, including those in nested directives, in source order. */
     default Stream<Expression> expressions() {
         return switch (this) {
             case Text _ -> Stream.of();

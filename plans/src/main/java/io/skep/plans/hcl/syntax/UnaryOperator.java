@@ -1,6 +1,6 @@
 package io.skep.plans.hcl.syntax;
 
-/** The operators with one operand. They bind tighter than every {@link BinaryOperator}. */
+/** The unary operators. They have higher precedence than every {@link BinaryOperator}. */
 public enum UnaryOperator {
     NEGATE("-"),
     NOT("!");

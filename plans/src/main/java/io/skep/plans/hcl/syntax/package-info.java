@@ -1,6 +1,6 @@
 /**
- * The syntax tree that HCL, YAML and JSON are all read into: bodies of attributes and blocks, and expressions, every node with its
- * exact range in the file. Nothing here knows a value, a scope or a schema. All types are immutable.
+ * The syntax tree shared by HCL, YAML and JSON: bodies, attributes, blocks and expressions, each with its exact source
+ * range. The tree is independent of values, scopes and schemas. All types are immutable.
  */
 @NullMarked
 package io.skep.plans.hcl.syntax;

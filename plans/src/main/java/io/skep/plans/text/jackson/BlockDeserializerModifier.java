@@ -16,7 +16,10 @@ import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.type.CollectionType;
 
-/** Binds blocks: shows them as a list where a list is declared, and their labels as properties where a class wants them. */
+/**
+ * Adapts Jackson's deserializers to HCL blocks. Presents blocks as a list if the target is a collection or array, and
+ * presents their labels as properties if the target class declares {@link HclLabel} properties.
+ */
 final class BlockDeserializerModifier extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1L;
 
@@ -66,17 +69,18 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
         return introspector.introspectForDeserialization(type, introspector.introspectClassAnnotations(type));
     }
 
-    /** The parser of the file; none where the tokens come from elsewhere, for instance out of a tree. */
+    /** Returns the underlying HCL parser, or null if the tokens come from another source, such as a tree. */
     private static @Nullable HclParser parserOf(JsonParser parser, DeserializationContext context) {
         if (parser instanceof HclParser hcl) {
             return hcl;
         }
-        // What Jackson puts in front of the file's own tokens once it has found the type of an object.
+        // After it resolves an object's type id, Jackson uses a sequence to replay buffered tokens before the rest of
+        // the file.
         boolean goesOn = parser instanceof JsonParserSequence;
         return goesOn && context.getParser() instanceof HclParser hcl ? hcl : null;
     }
 
-    /** Blocks for a collection. */
+    /** Deserializes blocks into a collection or array. */
     private static final class OfList extends DelegatingDeserializer {
         private final int labels;
 
@@ -99,7 +103,7 @@ final class BlockDeserializerModifier extends ValueDeserializerModifier {
         }
     }
 
-    /** A block for a class with labels. */
+    /** Deserializes a block into a class that has label properties. */
     private static final class OfLabelled extends DelegatingDeserializer {
         private final List<String> labels;
 

@@ -10,7 +10,10 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
-/** Tells the generator which properties are labels and which are blocks. Other formats' generators are told nothing. */
+/**
+ * Notifies {@link HclGenerator} of which properties are labels and which are blocks. Has no effect on generators for
+ * other formats.
+ */
 final class BlockSerializerModifier extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Makes objects of bodies; the rule is told in the package's description. */
+/** Converts HCL bodies to object nodes, following the rules in the package documentation. */
 final class BodyNodes {
     private final Function<Expression, HclNode> values;
 
@@ -41,7 +41,7 @@ final class BodyNodes {
         types.forEach((type, blocks) -> {
             SourceRange place = blocks.getFirst().typeRange();
             if (body.attribute(type).isPresent()) {
-                throw new HclReadException("\"" + type + "\" is an attribute and a block of the same body.", place);
+                throw new HclReadException("\"" + type + "\" is defined as both an attribute and a block in the same body.", place);
             }
             entries.add(new Entry(type, place, together(blocks)));
         });
@@ -83,7 +83,7 @@ final class BodyNodes {
                 labels);
     }
 
-    /** The opening brace, one char before what lies between the braces. */
+    /** Returns the position of the opening brace, one char before the range of the body. */
     private static SourcePosition before(SourceRange inside) {
         SourcePosition start = inside.start();
         return new SourcePosition(start.line(), start.column() - 1, start.offset() - 1);

@@ -4,21 +4,24 @@ import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.eval.function.Functions;
 
 /**
- * What expressions are evaluated with.
+ * The settings for evaluating expressions while HCL is read.
  *
- * @param scope the names they may use
- * @param functions the functions they may call
- * @param revealsSecrets whether a secret is handed out in clear; otherwise an expression that gives one is refused, since whatever Jackson
- *     makes of a value (an object, a log line, another file) no longer knows that it was a secret
+ * @param scope the variables that expressions may reference
+ * @param functions the functions that expressions may call
+ * @param revealsSecrets whether secrets are returned in plain text. If false, an expression that yields a secret is
+ *     rejected, because whatever Jackson produces from it (an object, a log line, another file) is no longer marked as
+ *     secret.
  */
 public record Evaluation(Scope scope, Functions functions, boolean revealsSecrets) {
 
-    /** One that refuses secrets. */
+    /** Creates settings that reject secrets. */
     public Evaluation(Scope scope, Functions functions) {
         this(scope, functions, false);
     }
 
-    /** The same, but with secrets in clear: for who keeps what he reads as secret himself. */
+    /**
+     * Returns a copy that reveals secrets in plain text. The caller is responsible for protecting the values it reads.
+     */
     public Evaluation revealingSecrets() {
         return new Evaluation(scope, functions, true);
     }

@@ -28,8 +28,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes nodes of expressions. Lists and objects written out keep the places of what is in them; any other expression is evaluated. With
- * no evaluation given, one that uses a name or calls a function is given as the template that it would be in HCL's JSON syntax.
+ * Converts expressions to nodes. List and object literals keep the source ranges of their elements; all other
+ * expressions are evaluated. Without an {@link Evaluation}, an expression that references a variable or calls a
+ * function becomes the equivalent template string of HCL's JSON syntax.
  */
 final class ExpressionNodes {
     private static final Evaluation CONSTANTS = new Evaluation(Scope.EMPTY, Functions.in(Path.of("")));
@@ -64,7 +65,10 @@ final class ExpressionNodes {
         return new Entry(key, entry.key().range(), of(entry.value()));
     }
 
-    /** Keys that are computed may turn out the same, so such an object is evaluated as a whole, if it can be. */
+    /**
+     * Returns whether all keys are distinct literals. Computed keys may collide, so other objects are evaluated as a
+     * whole, if possible.
+     */
     private boolean hasPlainKeys(ObjectConstructor object) {
         List<ObjectEntry> entries = object.entries();
         return entries.stream().allMatch(entry -> entry.key() instanceof Literal.Text)
@@ -80,7 +84,10 @@ final class ExpressionNodes {
         return !computed && expression.children().stream().allMatch(ExpressionNodes::isConstant);
     }
 
-    /** The text of a template, its escapes resolved but for those of templates; any other expression between <code>${</code> and <code>}</code>. */
+    /**
+     * Returns an expression as a template string. In a template, all escapes except the template escapes are resolved.
+     * Any other expression is wrapped in <code>${</code> and <code>}</code>.
+     */
     private String template(Expression expression) {
         return switch (expression) {
             case Template template ->
@@ -138,9 +145,9 @@ final class ExpressionNodes {
             when evaluation != null && evaluation.revealsSecrets() -> node(secret.inner(), range);
             case Value.Secret _ ->
                 throw new HclReadException(
-                        "The value is a secret, which is given only to who asks for it (Evaluation.revealingSecrets()).",
+                        "The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().",
                         range);
-            case Value.Later _, Value.Masked _ -> throw new HclReadException("The value is not known here.", range);
+            case Value.Later _, Value.Masked _ -> throw new HclReadException("The value is unknown and cannot be read.", range);
         };
     }
 }

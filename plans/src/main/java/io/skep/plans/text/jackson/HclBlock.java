@@ -7,8 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The property, or every property of that class, is written as a block instead of an attribute with an object: a collection as several
- * blocks, a map as blocks with its keys as labels. Reading takes either.
+ * Writes the annotated property, or every property of the annotated type, as a block instead of an attribute with an
+ * object value. A collection is written as several blocks, and a map as blocks labeled with its keys. Both forms are
+ * accepted when reading.
  */
 @JacksonAnnotation
 @Retention(RetentionPolicy.RUNTIME)

@@ -23,7 +23,9 @@ import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.io.IOContext;
 
-/** Makes parsers and generators of HCL, for Jackson's streaming interface and for {@link HclMapper}. Immutable and safe for any thread. */
+/**
+ * Creates HCL parsers and generators for Jackson's streaming API and for {@link HclMapper}. Immutable and thread-safe.
+ */
 public final class HclFactory extends TextualTSFactory {
     static final Version VERSION = new Version(0, 1, 0, null, "io.skep", "plans-hcl");
 
@@ -31,12 +33,12 @@ public final class HclFactory extends TextualTSFactory {
 
     private final transient @Nullable Evaluation evaluation;
 
-    /** One that leaves expressions with names and calls as templates. */
+    /** Creates a factory that returns expressions with variables or function calls as template strings. */
     public HclFactory() {
         this(new HclFactoryBuilder());
     }
 
-    /** One that evaluates expressions. */
+    /** Creates a factory that evaluates expressions. */
     public HclFactory(Evaluation evaluation) {
         this(new HclFactoryBuilder().evaluation(evaluation));
     }
@@ -122,7 +124,7 @@ public final class HclFactory extends TextualTSFactory {
                             .decode(ByteBuffer.wrap(content, offset, length))
                             .toString());
         } catch (CharacterCodingException notText) {
-            throw new StreamReadException(null, "This is no UTF-8 text.", null, notText);
+            throw new StreamReadException(null, "The input is not valid UTF-8.", null, notText);
         }
     }
 

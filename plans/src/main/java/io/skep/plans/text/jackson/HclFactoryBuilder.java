@@ -6,7 +6,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.base.DecorableTSFactory.DecorableTSFBuilder;
 
-/** Sets up an {@link HclFactory}; used by one thread. */
+/** Builds an {@link HclFactory}. Not thread-safe. */
 public final class HclFactoryBuilder extends DecorableTSFBuilder<HclFactory, HclFactoryBuilder> {
     private @Nullable Evaluation evaluation;
 
@@ -24,7 +24,7 @@ public final class HclFactoryBuilder extends DecorableTSFBuilder<HclFactory, Hcl
         evaluation = factory.evaluation();
     }
 
-    /** What expressions are evaluated with. */
+    /** Sets the scope and functions used to evaluate expressions. */
     public HclFactoryBuilder evaluation(Evaluation given) {
         evaluation = given;
         return this;

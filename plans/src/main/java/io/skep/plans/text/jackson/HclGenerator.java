@@ -30,8 +30,9 @@ import tools.jackson.core.util.JacksonFeatureSet;
 import tools.jackson.core.util.SimpleStreamWriteContext;
 
 /**
- * Writes HCL, laid out as {@code skep fmt} does. The outermost value must be an object: the file. It is written when it ends. A raw value
- * is an expression, written as it is. Made by {@link HclFactory}; used by one thread.
+ * A Jackson generator that writes HCL, formatted as by {@code skep fmt}. The root value must be an object, which
+ * represents the file; output is buffered until that object ends. A raw value is written verbatim as an expression.
+ * Created by {@link HclFactory}. Not thread-safe.
  */
 public final class HclGenerator extends GeneratorBase {
     private static final int NO_LABEL = -1;
@@ -47,19 +48,19 @@ public final class HclGenerator extends GeneratorBase {
         this.output = output;
     }
 
-    // What databind tells of blocks
+    // Block and label hints from databind
 
-    /** The next property is a label of the object that is open. */
+    /** Marks the next property as a label of the current object. */
     void nextIsLabel(int index) {
         label = index;
     }
 
-    /** The next property is a block. */
+    /** Marks the next property as a block. */
     void nextIsBlock() {
         block = true;
     }
 
-    /** The next property is nothing of the kind, since the last one may have been left out. */
+    /** Clears the label and block flags, which remain set if the flagged property was omitted. */
     void nextIsPlain() {
         label = NO_LABEL;
         block = false;
@@ -89,7 +90,7 @@ public final class HclGenerator extends GeneratorBase {
 
     private JsonGenerator start(PendingNode draft, @Nullable Object value) {
         if (open.isEmpty() && draft instanceof Items) {
-            throw new StreamWriteException(this, "An HCL file is an object, not a list.");
+            throw new StreamWriteException(this, "The root value of an HCL file must be an object, not a list.");
         }
         if (!open.isEmpty()) {
             add(draft);
@@ -116,7 +117,7 @@ public final class HclGenerator extends GeneratorBase {
 
     private void end(boolean fits, String what) {
         if (!fits) {
-            throw new StreamWriteException(this, "No " + what + " is open here, but " + context.typeDesc() + ".");
+            throw new StreamWriteException(this, "Cannot end the " + what + ": the current context is " + context.typeDesc() + ".");
         }
         PendingNode ended = open.pop();
         context = context.clearAndGetParent();
@@ -131,7 +132,7 @@ public final class HclGenerator extends GeneratorBase {
             String text = HclFormatter.format(new SourceFile("hcl", HclPrinter.of(file)), problems)
                     .orElseThrow(() -> new StreamWriteException(
                             this,
-                            "A raw value is no expression: " + problems.list().getFirst()));
+                            "A raw value is not a valid expression: " + problems.list().getFirst()));
             output.write(text);
         } catch (HclPrinter.Unwritable unwritable) {
             throw new StreamWriteException(this, Objects.requireNonNull(unwritable.getMessage()));
@@ -143,7 +144,7 @@ public final class HclGenerator extends GeneratorBase {
     @Override
     public JsonGenerator writeName(String name) {
         if (!context.writeName(name)) {
-            throw new StreamWriteException(this, "A value is expected here, not the name \"" + name + "\".");
+            throw new StreamWriteException(this, "Expected a value, but got the property name \"" + name + "\".");
         }
         return this;
     }
@@ -169,13 +170,13 @@ public final class HclGenerator extends GeneratorBase {
                 }
                 nextIsPlain();
             }
-            case Written _ -> throw new IllegalStateException("a scalar is never open");
+            case Written _ -> throw new IllegalStateException("A scalar cannot be an open container");
         }
     }
 
     private JsonGenerator write(String text) {
         if (open.isEmpty()) {
-            throw new StreamWriteException(this, "An HCL file is an object, not " + text + ".");
+            throw new StreamWriteException(this, "The root value of an HCL file must be an object, not " + text + ".");
         }
         add(new Written(text));
         return this;
@@ -184,7 +185,7 @@ public final class HclGenerator extends GeneratorBase {
     @Override
     protected void _verifyValueWrite(String what) {
         if (!context.writeValue()) {
-            throw new StreamWriteException(this, "Cannot " + what + ", a name is expected here.");
+            throw new StreamWriteException(this, "Cannot " + what + ": expected a property name.");
         }
     }
 
@@ -290,7 +291,7 @@ public final class HclGenerator extends GeneratorBase {
         try {
             return writeNumber(new BigDecimal(number));
         } catch (NumberFormatException notANumber) {
-            throw new StreamWriteException(this, "HCL has no way to write " + number + ".", notANumber);
+            throw new StreamWriteException(this, "HCL cannot represent the number " + number + ".", notANumber);
         }
     }
 
@@ -304,7 +305,7 @@ public final class HclGenerator extends GeneratorBase {
         return write("null");
     }
 
-    // The rest of Jackson's contract
+    // Remaining JsonGenerator methods
 
     @Override
     public Version version() {

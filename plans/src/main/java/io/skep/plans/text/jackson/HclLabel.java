@@ -7,14 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The property is a label of the block that its class is bound to: {@code host "a" { ... }} gives {@code "a"}, and an object with labels
- * is written as a block. A class with labels is bound directly, as element of a collection, or as value of a map whose keys are the
- * labels. Its annotation type is Jackson's own, so that mix-ins and bundles work.
+ * Binds the annotated property to a label of the block that its class is bound to: {@code host "a" { ... }} yields
+ * {@code "a"}. An object with labels is written as a block. A class with labels can be bound directly, as an element of
+ * a collection, or as a value of a map whose keys are the labels. This is a Jackson annotation, so mix-ins and
+ * annotation bundles work.
  */
 @JacksonAnnotation
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})
 public @interface HclLabel {
-    /** Which of several labels, counted from 0. */
+    /** Returns the 0-based index of the label, for blocks that have several. */
     int value() default 0;
 }

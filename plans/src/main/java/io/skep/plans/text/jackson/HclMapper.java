@@ -8,8 +8,8 @@ import tools.jackson.databind.cfg.MapperBuilderState;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Reads HCL into objects and trees, and writes them as HCL. Blocks and labels are bound as this package's description tells. Immutable
- * and safe for any thread, like any mapper of Jackson 3.
+ * Reads HCL into objects and trees, and writes them as HCL. The package documentation describes how blocks and labels
+ * are bound. Immutable and thread-safe, like every Jackson 3 mapper.
  */
 public final class HclMapper extends ObjectMapper {
     private static final long serialVersionUID = 1L;
@@ -22,23 +22,23 @@ public final class HclMapper extends ObjectMapper {
         super(builder);
     }
 
-    /** A builder for a mapper that leaves expressions with names and calls as templates. */
+    /** Returns a builder for a mapper that reads expressions with variables or function calls as template strings. */
     public static Builder builder() {
         return new Builder(new HclFactory());
     }
 
-    /** A builder for a mapper that reads and writes with this factory. */
+    /** Returns a builder for a mapper that uses the given factory. */
     public static Builder builder(HclFactory factory) {
         return new Builder(factory);
     }
 
-    /** A builder for a mapper that evaluates expressions. */
+    /** Returns a builder for a mapper that evaluates expressions. */
     public static Builder evaluating(Evaluation evaluation) {
         return new Builder(new HclFactory(evaluation));
     }
 
     @Override
-    @SuppressWarnings("unchecked") // ObjectMapper's type variables are free; every mapper of Jackson fixes them so
+    @SuppressWarnings("unchecked") // ObjectMapper.rebuild() is generic; all Jackson mappers narrow it this way
     public Builder rebuild() {
         return new Builder((Builder.State) _savedBuilderState);
     }
@@ -53,7 +53,7 @@ public final class HclMapper extends ObjectMapper {
         return HclFactory.VERSION;
     }
 
-    /** Sets up an {@link HclMapper}; used by one thread. */
+    /** Builds an {@link HclMapper}. Not thread-safe. */
     public static final class Builder extends MapperBuilder<HclMapper, Builder> {
         private Builder(HclFactory factory) {
             super(factory);

@@ -4,14 +4,14 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a file says, as Jackson sees it: objects, lists and scalars, each with its place. */
+/** The content of an HCL file in Jackson's data model: objects, lists and scalars, each with its source range. */
 sealed interface HclNode {
     SourceRange range();
 
     /** A string, a {@link java.math.BigDecimal}, a {@link Boolean}, or null. */
     record Scalar(@Nullable Object value, SourceRange range) implements HclNode {}
 
-    /** A list; {@code ofBlocks} where it stands for several blocks. */
+    /** A list. {@code ofBlocks} is set if it represents several blocks. */
     record Items(List<HclNode> items, boolean ofBlocks, SourceRange range) implements HclNode {}
 
     /** An object. */
@@ -20,16 +20,16 @@ sealed interface HclNode {
     /** One property of an object. */
     record Entry(String name, SourceRange nameRange, HclNode value) {}
 
-    /** A label of the block around. */
+    /** A label of the block that an object represents. */
     record Label(String text, SourceRange range) {}
 
-    /** Where an object comes from. */
+    /** The HCL construct that an object was created from. */
     enum Kind {
-        /** An object of an expression. */
+        /** An object value of an expression. */
         VALUE,
         /** The body of a file or block. */
         BODY,
-        /** The labels of blocks: its names are the labels. */
+        /** One level of block labels. The property names are the labels. */
         LABELS
     }
 }

@@ -28,8 +28,8 @@ import tools.jackson.core.util.ByteArrayBuilder;
 import tools.jackson.core.util.SimpleStreamReadContext;
 
 /**
- * The tokens of an HCL file. The file is read as a whole before the first token. Every token has its line, column, char and byte offset,
- * and so has every error. Made by {@link HclFactory}; used by one thread.
+ * A Jackson parser for HCL. The whole file is parsed before the first token is returned. Every token and every error
+ * has a line, a column, a char offset and a byte offset. Created by {@link HclFactory}. Not thread-safe.
  */
 public final class HclParser extends ParserMinimalBase {
     private final SourceFile source;
@@ -92,9 +92,9 @@ public final class HclParser extends ParserMinimalBase {
         return new StreamReadException(this, message, location(place.start()));
     }
 
-    // What databind asks for blocks
+    // Block handling for databind
 
-    /** Shows the blocks just entered as a list of blocks; see {@link NodeCursor#asList}. */
+    /** Presents the blocks just entered as a list of blocks. See {@link NodeCursor#asList}. */
     void showBlocksAsList(int labels) {
         if (_currToken == JsonToken.START_OBJECT && walk().asList(labels)) {
             context = context.getParent().createChildArrayContext(line(), column());
@@ -102,7 +102,7 @@ public final class HclParser extends ParserMinimalBase {
         }
     }
 
-    /** Shows the only block below the labels just entered as an object. */
+    /** Presents the single block under the labels just entered as an object. */
     void showOnlyBlock(int labels) {
         if (_currToken == JsonToken.START_OBJECT) {
             try {
@@ -113,12 +113,15 @@ public final class HclParser extends ParserMinimalBase {
         }
     }
 
-    /** Whether the object that is open, or ends here, is the body of a block or file. */
+    /** Returns whether the object that is open, or that ends at the current token, is the body of a block or file. */
     boolean isInBlock() {
         return walk().isInBody();
     }
 
-    /** Gives the block whose body is open properties that hold its labels, of several the last ones; false where it has not so many. */
+    /**
+     * Adds the labels of the current block as properties with the given names. If the block has more labels than names,
+     * uses the last labels. Returns false if it has too few.
+     */
     boolean showLabelsAs(List<String> properties) {
         NodeCursor through = walk();
         List<HclNode.Label> labels = through.labels();
@@ -140,7 +143,7 @@ public final class HclParser extends ParserMinimalBase {
         return true;
     }
 
-    // Places
+    // Locations
 
     @Override
     public TokenStreamLocation currentTokenLocation() {
@@ -169,7 +172,10 @@ public final class HclParser extends ParserMinimalBase {
                 position.column());
     }
 
-    /** Counted on from the last place asked for, since tokens mostly go forward. */
+    /**
+     * Returns the UTF-8 byte offset of a char offset. Counts from the previous lookup, because tokens mostly move
+     * forward.
+     */
     private long bytesBefore(int offset) {
         if (offset < charsCounted) {
             charsCounted = 0;
@@ -318,7 +324,7 @@ public final class HclParser extends ParserMinimalBase {
         }
     }
 
-    // The rest of Jackson's contract
+    // Remaining JsonParser methods
 
     @Override
     public Version version() {

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Writes drafts down as HCL, without its layout. */
+/** Prints a tree of {@link PendingNode}s as unformatted HCL. */
 final class HclPrinter {
     private final StringBuilder out = new StringBuilder();
 
     private HclPrinter() {}
 
-    /** Why a draft cannot be written. */
+    /** Thrown when a node cannot be represented in HCL. */
     static final class Unwritable extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ final class HclPrinter {
         for (Map.Entry<String, PendingNode> entry : body.entries().entrySet()) {
             String name = entry.getKey();
             if (!HclQuoting.isName(name)) {
-                throw new Unwritable("\"" + name + "\" is no name of an attribute or block.");
+                throw new Unwritable("\"" + name + "\" is not a valid attribute or block name.");
             }
             if (body.blocks().contains(name) || isLabelled(entry.getValue())) {
                 out.append(first ? "" : "\n");
@@ -59,12 +59,12 @@ final class HclPrinter {
         };
     }
 
-    /** One block, or those of a list or map; {@code labels} are the keys of maps around. */
+    /** Prints one block, or all blocks of a list or map. {@code labels} holds the keys of the enclosing maps. */
     private void blocks(String type, PendingNode draft, List<String> labels) {
         switch (draft) {
             case Written(String text) -> {
                 if (!text.equals("null")) {
-                    throw new Unwritable("The block \"" + type + "\" has no object but " + text + ".");
+                    throw new Unwritable("The value of block \"" + type + "\" must be an object, not " + text + ".");
                 }
             }
             case Items list -> {
@@ -96,7 +96,7 @@ final class HclPrinter {
                 && !keys.subList(keys.size() - common, keys.size())
                         .equals(labels.subList(labels.size() - common, labels.size()))) {
             throw new Unwritable(
-                    "The keys " + keys + " of the map of blocks \"" + type + "\" are not their labels " + labels + ".");
+                    "The map keys " + keys + " of the \"" + type + "\" blocks do not match their labels " + labels + ".");
         }
         out.append(type);
         (labels.size() >= keys.size() ? labels : keys)
@@ -114,7 +114,7 @@ final class HclPrinter {
         return switch (draft) {
             case Written(String text) when text.startsWith("\"") -> text;
             case Written(String text) when !text.equals("null") -> HclQuoting.quoted(text);
-            case Written _, Items _, Entries _ -> throw new Unwritable("A label is a text, and not null.");
+            case Written _, Items _, Entries _ -> throw new Unwritable("A block label must be a non-null string.");
         };
     }
 

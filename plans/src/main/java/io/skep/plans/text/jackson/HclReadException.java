@@ -2,7 +2,10 @@ package io.skep.plans.text.jackson;
 
 import io.skep.plans.text.SourceRange;
 
-/** A file cannot be read as Jackson's tokens; told to the caller as Jackson's own exception by {@link HclParser}. */
+/**
+ * Thrown internally when a file cannot be converted to Jackson tokens. {@link HclParser} rethrows it as Jackson's own
+ * exception.
+ */
 final class HclReadException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

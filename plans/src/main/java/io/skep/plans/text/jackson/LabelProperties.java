@@ -13,7 +13,7 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 final class LabelProperties {
     private LabelProperties() {}
 
-    /** Their names, in the order of the labels. */
+    /** Returns the names of the label properties, in label order. */
     static List<String> of(BeanDescription bean) {
         return bean.findProperties().stream()
                 .filter(property -> label(property) != null)

@@ -15,9 +15,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 
-/** Goes through nodes token by token, and can show what is open in another way: blocks as a list, the only block as itself. */
+/**
+ * Walks a tree of nodes token by token. It can also restructure the current node, presenting blocks as a list or a
+ * single labeled block as its body.
+ */
 final class NodeCursor {
-    /** An object or list that is open, and what is left of it; its end is told before it is left. */
+    /**
+     * An open object or list and its remaining children. It stays on the stack until after its end token has been
+     * returned.
+     */
     private static final class Open {
         private final HclNode node;
         private final Deque<Object> left;
@@ -45,23 +51,23 @@ final class NodeCursor {
         place = root.range();
     }
 
-    /** Where the current token stands. */
+    /** Returns the source range of the current token. */
     SourceRange place() {
         return place;
     }
 
-    /** The current or last name. */
+    /** Returns the current or most recent property name. */
     String name() {
         return name;
     }
 
-    /** The value of the current token, if it is a scalar. */
+    /** Returns the value of the current token, if it is a scalar. */
     @Nullable
     Object value() {
         return value;
     }
 
-    /** The next token; null at the end. */
+    /** Advances to the next token and returns it, or returns null at the end. */
     @Nullable
     JsonToken advance() {
         if (ended) {
@@ -109,21 +115,21 @@ final class NodeCursor {
         return node instanceof Items ? JsonToken.START_ARRAY : JsonToken.START_OBJECT;
     }
 
-    /** Whether the object that is open is the body of a block or file. */
+    /** Returns whether the open object is the body of a block or file. */
     boolean isInBody() {
         return justEntered()
                 .filter(node -> node instanceof Entries object && object.kind() == Kind.BODY)
                 .isPresent();
     }
 
-    /** The labels of the block whose body is open. */
+    /** Returns the labels of the block whose body is open. */
     List<HclNode.Label> labels() {
         return justEntered().orElseThrow() instanceof Entries object ? object.labels() : List.of();
     }
 
     /**
-     * What was just entered, if it stands for blocks, becomes a list of those blocks, their labels opened to this depth. Tells whether it
-     * did.
+     * If the node just entered represents blocks, replaces it with a list of those blocks, flattening the given number
+     * of label levels. Returns whether the node was replaced.
      */
     boolean asList(int labels) {
         return justEntered()
@@ -132,7 +138,10 @@ final class NodeCursor {
                 .isPresent();
     }
 
-    /** What was just entered, if it is labels, becomes the only block below them; several are refused. Tells whether it is a block now. */
+    /**
+     * If the node just entered is a level of labels, replaces it with the single block under it, and throws if there
+     * are several. Returns whether the node was replaced.
+     */
     boolean asBlock(int labels) {
         Optional<HclNode> labelled =
                 justEntered().filter(node -> node instanceof Entries object && object.kind() == Kind.LABELS);
@@ -142,14 +151,14 @@ final class NodeCursor {
         List<HclNode> blocks = blocks(labelled.get(), labels);
         if (blocks.size() != 1) {
             throw new HclReadException(
-                    "Here one block is expected, but there are " + blocks.size() + ".",
+                    "Expected one block, but found " + blocks.size() + ".",
                     blocks.get(1).range());
         }
         replaced(blocks.getFirst());
         return true;
     }
 
-    /** More properties of the object that is open, even if its end was the last token. */
+    /** Inserts properties into the open object, even if its end token was the last token returned. */
     void insert(List<Entry> entries) {
         Open inside = open.getFirst();
         entries.reversed().forEach(inside.left::push);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a generator was told so far, before it is written down. */
+/** A value that {@link HclGenerator} has buffered but not yet printed. */
 sealed interface PendingNode {
-    /** A value in the language's own spelling. */
+    /** A scalar or raw value, already in HCL syntax. */
     record Written(String text) implements PendingNode {}
 
     /** A list. */
@@ -21,8 +21,8 @@ sealed interface PendingNode {
     /**
      * An object.
      *
-     * @param labels those that were told to be labels, by their index
-     * @param blocks the names of properties to be written as blocks
+     * @param labels the properties marked as labels, by label index
+     * @param blocks the names of the properties to write as blocks
      */
     record Entries(Map<String, PendingNode> entries, Map<Integer, PendingNode> labels, List<String> blocks) implements PendingNode {
         Entries() {

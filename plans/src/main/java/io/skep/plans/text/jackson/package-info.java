@@ -1,11 +1,13 @@
 /**
- * Jackson's face of HCL: whatever reads and writes JSON with Jackson reads and writes HCL with {@link io.skep.plans.text.jackson.HclMapper}.
+ * A Jackson data format for HCL. Code that reads and writes JSON with Jackson can read and write HCL with {@link
+ * io.skep.plans.text.jackson.HclMapper}.
  *
- * <p>A file is an object. Its attributes come first, in the order written, then its block types in the order of their first block. A
- * block type without labels is its body, or a list of bodies where it occurs several times. Labels nest as in HCL's JSON syntax: {@code
- * host "a" {}} is <code>{"host": {"a": {}}}</code>, blocks of different labels share that object, and blocks of the same labels make a
- * list. Where blocks of one type have different numbers of labels, the type is a list of such objects. What is declared as a collection
- * is always bound as one; see {@link io.skep.plans.text.jackson.HclLabel} for labels in elements.
+ * <p>A file is an object. Its attributes come first, in source order, followed by its block types in order of first
+ * occurrence. A block type without labels maps to its body, or to a list of bodies if it occurs several times. Labels
+ * nest as in HCL's JSON syntax: {@code host "a" {}} is <code>{"host": {"a": {}}}</code>. Blocks with different labels
+ * share that object, and blocks with the same labels form a list. If blocks of one type have different numbers of
+ * labels, the type maps to a list of such objects. A property declared as a collection is always bound as one; see
+ * {@link io.skep.plans.text.jackson.HclLabel} for labels of its elements.
  */
 @NullMarked
 package io.skep.plans.text.jackson;

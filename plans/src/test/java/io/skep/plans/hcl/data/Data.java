@@ -10,7 +10,7 @@ import io.skep.plans.text.SourceRange;
 import java.util.List;
 import java.util.Map;
 
-/** Reads snippets of YAML and JSON for tests. */
+/** Parses YAML, JSON and HCL snippets for tests. */
 final class Data {
     static final BlockShapes SHAPES = BlockShapes.of(Map.of(
             "host",

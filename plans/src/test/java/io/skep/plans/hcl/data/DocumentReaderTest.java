@@ -17,7 +17,7 @@ class DocumentReaderTest {
     private final DocumentReader reader = new DocumentReader(BlockShapes.NONE, diagnostics);
 
     @Test
-    void a_file_is_read_in_the_language_of_its_extension(@TempDir Path folder) throws IOException {
+    void selects_the_syntax_by_file_extension(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("x.yml"), "\uFEFFa: é\n");
         Document document = reader.read(file, "x.yml").orElseThrow();
         assertThat(Shown.of(document.body())).isEqualTo("a = 'é'");
@@ -26,27 +26,27 @@ class DocumentReaderTest {
     }
 
     @Test
-    void a_file_that_is_not_there_is_an_error(@TempDir Path folder) {
+    void reports_a_missing_file(@TempDir Path folder) {
         assertThat(reader.read(folder.resolve("x.hcl"), "x.hcl")).isEmpty();
         assertThat(diagnostics.list().getFirst().summary()).isEqualTo("File cannot be read");
     }
 
     @Test
-    void bytes_that_are_not_utf_8_are_an_error_at_their_place() {
+    void reports_invalid_utf_8_at_its_position() {
         assertThat(reader.read(new byte[] {'a', '\n', '=', (byte) 0xE9, 'x'}, "x.hcl"))
                 .isEmpty();
         assertThat(diagnostics.list().getFirst().toString()).startsWith("x.hcl:2:2: Not UTF-8");
     }
 
     @Test
-    void overlong_utf_8_is_none() {
+    void rejects_overlong_utf_8() {
         assertThat(reader.read(new byte[] {'a', '=', (byte) 0xC0, (byte) 0x80}, "x.hcl"))
                 .isEmpty();
         assertThat(diagnostics.list().getFirst().toString()).startsWith("x.hcl:1:3: Not UTF-8");
     }
 
     @Test
-    void utf_16_is_read() {
+    void reads_utf_16() {
         assertThat(reader.read("\uFEFFa = 1".getBytes(StandardCharsets.UTF_16LE), "x.hcl"))
                 .hasValueSatisfying(
                         document -> assertThat(document.body().attribute("a")).isPresent());
@@ -54,7 +54,7 @@ class DocumentReaderTest {
     }
 
     @Test
-    void another_extension_is_an_error() {
+    void rejects_an_unknown_extension() {
         assertThat(reader.read(new byte[0], "x.toml")).isEmpty();
         assertThat(diagnostics.list().getFirst().detail()).contains(".hcl");
     }

@@ -20,7 +20,7 @@ class JsonReaderTest {
     }
 
     @Test
-    void every_value_knows_its_place() {
+    void every_value_has_its_source_range() {
         String json = "{\n  \"é\": [12, \"a ${x}\", \"\\\"${y}\", {\"k\": true}]\n}\n";
         Body body = Data.read("t.json", json);
         Expression list = body.attributes().getFirst().expression();
@@ -37,14 +37,14 @@ class JsonReaderTest {
             delimiterString = "##",
             quoteCharacter = '\0',
             value = {
-                "{\"a\": 1,}          ## 1:9-10 Invalid JSON  ## there is no comma",
+                "{\"a\": 1,}          ## 1:9-10 Invalid JSON  ## does not allow a trailing comma",
                 "{\"a\": 1 \"b\": 2}  ## 1:9-10 Invalid JSON  ## A comma is missing",
                 "{'a': 1}             ## 1:2-3 Invalid JSON   ## double quotes",
                 "{\"a\": [1, 2}       ## 1:12-13 Invalid JSON ## does not close",
                 "{\"a\": 1            ## 1:8-8 Invalid JSON   ## closing brace",
-                "{\"a\": 1} 2         ## 1:10-11 Invalid JSON ## more follows",
-                "// x                 ## 1:1-2 Invalid JSON   ## no comments",
-                "{\"a\" 1}            ## 1:6-7 Invalid JSON   ## a colon must follow",
+                "{\"a\": 1} 2         ## 1:10-11 Invalid JSON ## Unexpected content after the end",
+                "// x                 ## 1:1-2 Invalid JSON   ## does not support comments",
+                "{\"a\" 1}            ## 1:6-7 Invalid JSON   ## Expected a colon",
                 "{\"a\": \"b|\"}      ## 1:9-9 Invalid JSON   ## not closed",
                 "{\"a\": 1, \"a\": 2} ## 1:10-13 Attribute redefined ## already set on line 1",
                 "{\"a\": [{\"b\": 1, \"b\": 2}]} ## 1:17-20 Duplicate key ## already on line 1",
@@ -57,7 +57,7 @@ class JsonReaderTest {
                 "{\"swarm\": [[{}]]}  ## 1:12-16 Invalid block ## needs a mapping here",
                 "{\"a\": 1e9999}      ## 1:7-13 Number out of range ## 1000",
             })
-    void a_mistake_is_reported_with_its_place_and_in_plain_words(String text, String brief, String part) {
+    void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String part) {
         List<Diagnostic> problems = Data.problems("t.json", text.replace("|", "\n"));
         assertThat(problems).extracting(Data::brief).containsExactly(brief);
         assertThat(problems.getFirst().detail()).contains(part);

@@ -21,7 +21,7 @@ class ObjectToBodyTest {
             """;
 
     @Test
-    void the_same_topology_in_three_languages_is_the_same_tree() {
+    void hcl_yaml_and_json_produce_the_same_tree() {
         String yaml = """
                 host:
                   bravo:
@@ -44,7 +44,7 @@ class ObjectToBodyTest {
     }
 
     @Test
-    void a_list_gives_several_blocks() {
+    void a_list_produces_several_blocks() {
         Body body = Data.read("t.yaml", "host:\n- a: {driver: [{lab: {}}, {lab: {x: 1}}]}\n- b: [{}, {}]\n");
         assertThat(Shown.of(body))
                 .isEqualTo(
@@ -52,7 +52,7 @@ class ObjectToBodyTest {
     }
 
     @Test
-    void blocks_know_their_places() {
+    void blocks_have_source_ranges() {
         Block host = Data.read("t.yaml", "host:\n  a:\n    engine: {x: 1}\n")
                 .blocks()
                 .getFirst();
@@ -63,22 +63,22 @@ class ObjectToBodyTest {
     }
 
     @Test
-    void names_that_are_no_blocks_stay_attributes() {
+    void names_that_are_not_block_types_remain_attributes() {
         assertThat(Shown.of(Data.read("t.yaml", "engine: {a: 1}\n"))).isEqualTo("engine = {'a' = 1}");
     }
 
     @Test
-    void what_cannot_be_a_block_is_an_error() {
+    void rejects_values_that_cannot_be_blocks() {
         assertThat(Data.problems("t.yaml", "host: 3\nswarm:\n"))
                 .extracting(Data::brief)
                 .containsExactly("1:7-8 Invalid block", "2:7-7 Invalid block");
         assertThat(Data.problems("t.yaml", "host: {a: x, \"${b}\": {}}\n"))
                 .extracting(Data::brief)
-                .containsExactly("1:14-20 Template as a name", "1:11-12 Invalid block");
+                .containsExactly("1:14-20 Template not allowed in name", "1:11-12 Invalid block");
     }
 
     @Test
-    void comments_and_lists_of_bodies_are_read_as_the_specification_of_json_says() {
+    void reads_comments_and_lists_of_bodies_according_to_the_hcl_json_specification() {
         Body body = Data.read("t.json", """
                 [{"//": "the first", "a": 1, "host": {"x": {"//": ["any", {"value": "${"}], "b": 2}}},
                  {"//": null, "host": [{"y": [{"c": 3}, {}]}, {"x": {}}]}]
@@ -88,7 +88,7 @@ class ObjectToBodyTest {
     }
 
     @Test
-    void in_json_the_word_for_blocks_and_the_comment_may_stand_again() {
+    void json_allows_repeated_block_type_and_comment_keys() {
         String json = """
                 {"//": "one", "host": {"b": {}}, "swarm": {}, "//": "two", "host": {"a": {}}}
                 """;
@@ -98,7 +98,7 @@ class ObjectToBodyTest {
     }
 
     @Test
-    void an_attribute_in_two_bodies_of_a_list_is_set_twice() {
+    void rejects_an_attribute_set_in_two_bodies_of_a_list() {
         assertThat(Data.problems("t.json", "[{\"a\": 1},\n {\"a\": 2}]"))
                 .extracting(Data::brief)
                 .containsExactly("2:3-6 Attribute redefined");

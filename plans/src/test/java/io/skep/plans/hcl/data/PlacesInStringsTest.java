@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A mistake inside an expression in a string of JSON or YAML is shown where it is, however the string is written. */
+/**
+ * Verifies that an error in an expression inside a JSON or YAML string is reported at its exact position, for every
+ * string style.
+ */
 class PlacesInStringsTest {
 
     @ParameterizedTest
@@ -32,7 +35,7 @@ class PlacesInStringsTest {
                 "t.yaml ## a: >-|    one||    ${1 +}|        ## 4:10-11",
                 "t.yaml ## a: ||  some text|  and ${1 +}     ## 3:12-13",
             })
-    void the_place_of_a_mistake_is_exact(String name, String text, String place) {
+    void reports_the_exact_range_of_an_error(String name, String text, String place) {
         String written = text.replace("||  some", "\u0001\n  some")
                 .replace('|', '\n')
                 .replace('\u0001', '|')

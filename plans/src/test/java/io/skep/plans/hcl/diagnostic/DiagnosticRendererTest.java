@@ -17,7 +17,7 @@ class DiagnosticRendererTest {
     private final DiagnosticRenderer text = DiagnosticRenderer.plain(new Documents(List.of(document)));
 
     @Test
-    void a_diagnostic_shows_place_context_source_values_explanation_and_hint() {
+    void renders_location_context_source_values_detail_and_hint() {
         Diagnostic diagnostic = Diagnostic.error("Size too big", "The size must be below 3.", FILE.range(19, 26))
                 .withValues(List.of(new DiagnosticValue("var.big", "9")))
                 .withHint("Did you mean 2?");
@@ -35,14 +35,14 @@ class DiagnosticRendererTest {
     }
 
     @Test
-    void marks_stand_under_wide_characters() {
+    void aligns_carets_after_wide_characters() {
         int start = FILE.text().indexOf("+");
         assertThat(text.render(Diagnostic.warning("W", "D.", FILE.range(start, start + 1))))
                 .isEqualTo("Warning: W\n\n  on main.hcl line 4:\n   4: x = \"日本\" + 1\n                 ^\n\nD.\n");
     }
 
     @Test
-    void of_a_long_range_the_first_lines_are_shown() {
+    void shows_only_the_first_lines_of_a_long_range() {
         int start = FILE.text().indexOf("[");
         assertThat(text.render(Diagnostic.error(
                         "E", "D.", FILE.range(start, FILE.text().length()))))
@@ -51,14 +51,14 @@ class DiagnosticRendererTest {
     }
 
     @Test
-    void without_a_place_only_the_explanation_is_shown_broken_into_lines() {
+    void renders_only_the_wrapped_detail_without_a_range() {
         assertThat(text.render(Diagnostic.error("E", "word ".repeat(30).strip())))
                 .isEqualTo("Error: E\n\n" + "word ".repeat(15).strip() + "\n"
                         + "word ".repeat(15).strip() + "\n");
     }
 
     @Test
-    void colours_come_from_the_one_who_prints() {
+    void applies_the_style_supplied_by_the_caller() {
         DiagnosticRenderer painted = new DiagnosticRenderer(Sources.NONE, (part, each) -> "<" + part + ":" + each + ">", 78);
         assertThat(painted.render(Diagnostic.error("E", "D.").withHint("H")))
                 .isEqualTo("<ERROR_HEADING:Error: E>\n\nD.\n<HINT:H>\n");

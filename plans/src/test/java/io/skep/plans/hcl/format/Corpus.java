@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Texts to lay out: the recorded cases, and the examples. In the record {@code ␍} is a carriage return and {@code ␀} takes the line break away. */
+/**
+ * Inputs for formatter tests: the cases recorded from {@code terraform fmt}, and the example topologies. In the
+ * recorded cases, {@code ␍} stands for a carriage return and {@code ␀} removes the newline after it.
+ */
 final class Corpus {
     record Case(String name, String written, String laidOut) {
         @Override
@@ -47,7 +50,7 @@ final class Corpus {
         return text.replace("␀\n", "").replace("␍", "\r");
     }
 
-    /** Every HCL file below examples, build folders left out. */
+    /** Returns every HCL and variables file under the examples directory. */
     static List<Path> examples() {
         try (Stream<Path> files = Files.walk(Path.of(System.getProperty("skep.home"), "examples"))) {
             return files.filter(file ->
@@ -67,7 +70,7 @@ final class Corpus {
         }
     }
 
-    /** All texts. */
+    /** Returns the input and output of every recorded case, and the text of every example. */
     static List<String> texts() {
         return Stream.concat(
                         recorded().stream().flatMap(each -> Stream.of(each.written(), each.laidOut())),

@@ -67,20 +67,20 @@ class HclFormatterTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void every_example_is_laid_out(Path example) {
+    void every_example_is_already_formatted(Path example) {
         String text = Corpus.textOf(example);
         assertThat(format(text)).contains(text);
     }
 
     @ParameterizedTest
     @MethodSource("texts")
-    void what_is_laid_out_stays_and_no_token_changes(String text) {
+    void formatting_is_idempotent_and_preserves_tokens(String text) {
         assertThat(format(text)).isPresent();
         check(text);
     }
 
     @Test
-    void ten_thousand_damaged_texts_are_refused_or_keep_their_tokens() {
+    void ten_thousand_mutated_inputs_are_rejected_or_keep_their_tokens() {
         List<String> texts = texts();
         Random random = new Random(20261121);
         int laidOut = 0;
@@ -95,7 +95,7 @@ class HclFormatterTest {
     }
 
     @Test
-    void ten_thousand_texts_with_other_white_space_keep_their_tokens() {
+    void ten_thousand_inputs_with_added_whitespace_keep_their_tokens() {
         List<String> texts = texts();
         Random random = new Random(7);
         int laidOut = 0;
@@ -123,7 +123,7 @@ class HclFormatterTest {
                 "a = '1'\n",
                 "/* x"
             })
-    void a_text_with_a_syntax_error_is_refused_with_its_place(String text) {
+    void rejects_a_syntax_error_with_its_range(String text) {
         Diagnostics problems = new Diagnostics();
         assertThat(HclFormatter.format(new SourceFile("test.hcl", text), problems)).isEmpty();
         assertThat(problems.hasErrors()).isTrue();
@@ -139,7 +139,10 @@ class HclFormatterTest {
         }
     }
 
-    /** Whether the text was laid out; if so it stays, and its tokens are those it had. */
+    /**
+     * Returns whether the text could be formatted. If so, asserts that formatting is idempotent and preserves the
+     * tokens.
+     */
     private static boolean check(String text) {
         Optional<String> once = format(text);
         if (once.isEmpty()) {

@@ -17,9 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is laid out here looks as if {@code terraform fmt} had done it: as recorded once and, where it is installed, as it does today. */
+/**
+ * Verifies that the formatter matches {@code terraform fmt}: its recorded output and, if Terraform is installed, its
+ * current output.
+ */
 class TerraformFmtTest {
-    /** Who says how a text is laid out. */
+    /** Supplies the expected formatting of a case. */
     private interface Oracle {
         String laidOut(Corpus.Case each) throws IOException;
     }
@@ -34,18 +37,18 @@ class TerraformFmtTest {
     }
 
     @Test
-    void the_record_covers_the_language() {
+    void the_corpus_has_more_than_a_hundred_cases() {
         assertThat(recorded()).hasSizeGreaterThan(100);
     }
 
     @ParameterizedTest
     @MethodSource("recorded")
-    void a_text_is_laid_out_as_terraform_does(Corpus.Case each) {
+    void matches_the_recorded_terraform_output(Corpus.Case each) {
         assertThat(laidOut(each.written())).isEqualTo(each.laidOut());
     }
 
     @Test
-    void all_texts_are_laid_out_as_an_installed_terraform_does() throws IOException, InterruptedException {
+    void matches_the_output_of_an_installed_terraform() throws IOException, InterruptedException {
         Oracle oracle = TERRAFORM.toString().isEmpty() ? Corpus.Case::laidOut : installed();
         for (Corpus.Case each : recorded()) {
             assertThat(laidOut(each.written())).as(each.name()).isEqualTo(oracle.laidOut(each));
@@ -53,24 +56,24 @@ class TerraformFmtTest {
     }
 
     @Test
-    void labels_without_quotes_and_wrapped_values_stay_what_they_are() {
+    void preserves_unquoted_labels_and_interpolation_only_strings() {
         assertThat(laidOut("a  b{x=\"${ y }\"}\nvariable z { type=\"string\" }\n"))
                 .isEqualTo("a b { x = \"${y}\" }\nvariable z { type = \"string\" }\n");
     }
 
     @Test
-    void several_items_on_one_line_stand_two_spaces_apart() {
+    void separates_items_on_one_line_with_two_spaces() {
         assertThat(laidOut("a {x=1 yy = 2    b {z=3 u=[4 ,5]}}\n"))
                 .isEqualTo("a { x = 1  yy = 2  b { z = 3  u = [4, 5] } }\n");
     }
 
     @Test
-    void white_space_at_the_end_of_a_file_goes() {
+    void removes_trailing_whitespace_at_the_end_of_the_file() {
         assertThat(laidOut("a=1  ")).isEqualTo("a = 1");
         assertThat(laidOut("  ")).isEmpty();
     }
 
-    /** Gives all texts to one terraform. */
+    /** Formats all cases with a single run of the installed Terraform. */
     private Oracle installed() throws IOException, InterruptedException {
         List<Corpus.Case> cases = recorded();
         for (int index = 0; index < cases.size(); index++) {

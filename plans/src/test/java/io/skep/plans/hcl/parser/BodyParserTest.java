@@ -39,7 +39,7 @@ class BodyParserTest {
     }
 
     @Test
-    void tabs_carriage_returns_and_a_leading_byte_order_mark_are_fine() {
+    void accepts_tabs_carriage_returns_and_a_leading_byte_order_mark() {
         assertThat(Shown.of(Read.body("\uFEFFhost \"a\" {\r\n\tx\t=\t1\r\n}\r\n")))
                 .isEqualTo("host \"a\" { x = 1 }");
     }

@@ -16,7 +16,7 @@ class ErrorRecoveryTest {
     }
 
     @Test
-    void every_wrong_line_is_reported_and_the_right_ones_are_read() {
+    void reports_every_invalid_line_and_parses_the_valid_ones() {
         Body body = read("""
                 host "a" {
                   one   = 1
@@ -44,7 +44,7 @@ class ErrorRecoveryTest {
     }
 
     @Test
-    void a_missing_bracket_costs_only_its_own_attribute() {
+    void a_missing_bracket_affects_only_its_own_attribute() {
         Body body = read("a {\n  x = [1,\n  y = f(2\n  z = 3\n}\nb {\n  x = [\n}\nc = 1\n");
         assertThat(diagnostics.list())
                 .extracting(Read::brief)
@@ -53,13 +53,13 @@ class ErrorRecoveryTest {
     }
 
     @Test
-    void an_unclosed_heredoc_is_the_only_thing_said_about_the_rest_of_the_file() {
+    void an_unclosed_heredoc_suppresses_errors_in_the_rest_of_the_file() {
         read("a {\n  b = [<<E\n  x\n}\nc = 'x\n");
         assertThat(diagnostics.list()).extracting(Read::brief).containsExactly("2:8-11 Unclosed heredoc");
     }
 
     @Test
-    void of_a_repeated_attribute_the_first_is_kept() {
+    void keeps_the_first_of_duplicate_attributes() {
         assertThat(Shown.of(read("a = 1\na = 2\n"))).isEqualTo("a = 1");
     }
 }

@@ -75,7 +75,7 @@ class ExpressionParserTest {
                 "[(for), for]             # [P(for), for]",
                 "true && null == false    # (true && (null == false))",
             })
-    void an_expression_is_grouped(String text, String expected) {
+    void parses_expressions_with_the_correct_grouping(String text, String expected) {
         assertThat(Shown.of(Read.expression(text))).isEqualTo(expected);
     }
 
@@ -115,7 +115,7 @@ class ExpressionParserTest {
                 "[1, // one\\n 2, # two\\n /* three\\n */ 3] ## [1, 2, 3]",
                 "{ a = 1 /* x */, b = 2 } ## {'a' = 1, 'b' = 2}",
             })
-    void line_breaks_and_comments_are_passed_over_inside_brackets(String text, String expected) {
+    void skips_newlines_and_comments_inside_brackets(String text, String expected) {
         assertThat(Shown.of(Read.attribute("v = " + text.replace("\\n", "\n")))).isEqualTo(expected);
     }
 

@@ -14,7 +14,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[", "(", "{a=", "-", "!", "f(", "x[", "a?", "\"${", "[for x in ", "1+("})
-    void deep_nesting_is_an_error_and_no_overflow(String opener) {
+    void deep_nesting_is_an_error_instead_of_a_stack_overflow(String opener) {
         List<Diagnostic> problems = Read.problems("a = " + opener.repeat(MANY) + "\n");
         assertThat(problems)
                 .extracting(Diagnostic::summary)
@@ -37,7 +37,7 @@ class LimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"+1", ".b", "[0]", "&&c"})
-    void a_chain_that_would_make_a_tree_too_high_is_an_error(String link) {
+    void rejects_a_chain_that_exceeds_the_tree_height_limit(String link) {
         assertThat(Read.problems("a = x" + link.repeat(MANY)))
                 .extracting(Read::brief)
                 .containsExactly("1:5-" + (6 + link.length() * MANY) + " Expression too long");
@@ -45,12 +45,12 @@ class LimitsTest {
     }
 
     @Test
-    void a_hundred_levels_are_fine() {
+    void accepts_a_hundred_nesting_levels() {
         assertThat(Read.problems("a = " + "[".repeat(100) + "]".repeat(100))).isEmpty();
     }
 
     @Test
-    void a_big_file_is_read_whole() {
+    void parses_a_large_file() {
         StringBuilder text = new StringBuilder();
         for (int index = 0; index < MANY; index++) {
             text.append("host \"h").append(index).append("\" {\n  name = \"é-${var.x}\"\n  list = [1, 2]\n}\n");
@@ -61,7 +61,7 @@ class LimitsTest {
     }
 
     @Test
-    void one_very_long_line_is_read_whole() {
+    void parses_a_very_long_line() {
         Body body = Read.body("a = [" + "\"é\", ".repeat(10 * MANY) + "1]\n");
         assertThat(body.attributes()
                         .getFirst()
@@ -73,7 +73,7 @@ class LimitsTest {
     }
 
     @Test
-    void as_many_errors_as_lines_are_reported() {
+    void reports_an_error_for_every_invalid_line() {
         assertThat(Read.problems("a 1\n".repeat(MANY))).hasSize(MANY);
     }
 }

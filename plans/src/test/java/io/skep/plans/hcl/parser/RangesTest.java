@@ -33,7 +33,7 @@ class RangesTest {
                 "\"é${x}\"         # \"é${x}\" | x",
                 "\"${x}\"          # \"${x}\" | x",
             })
-    void every_node_has_exactly_its_own_characters(String text, String expected) {
+    void every_node_has_its_exact_source_range(String text, String expected) {
         List<String> found = new ArrayList<>();
         collect(Read.expression(text), text, found);
         assertThat(String.join(" | ", found)).isEqualTo(expected);
@@ -49,7 +49,7 @@ class RangesTest {
     }
 
     @Test
-    void columns_count_what_a_reader_sees_as_one_character() {
+    void columns_count_grapheme_clusters() {
         String family = "\uD83D\uDC68\u200D\uD83D\uDC69\u200D\uD83D\uDC67";
         Expression expression = Read.attribute("x = [\"e\u0301" + family + "\", here]");
         SourcePosition start = expression.children().getLast().range().start();
@@ -58,7 +58,7 @@ class RangesTest {
     }
 
     @Test
-    void attributes_and_blocks_know_their_parts() {
+    void attributes_and_blocks_have_ranges_for_their_parts() {
         String text = "a = 1 # c\nhost \"x\" y {\n  b = [\n  2]\n}\n";
         Body body = Read.body(text);
         AttributeSyntax attribute = body.attributes().getFirst();
@@ -73,7 +73,7 @@ class RangesTest {
     }
 
     @Test
-    void carriage_returns_do_not_move_places() {
+    void carriage_returns_do_not_shift_positions() {
         Body body = Read.body("a = 1\r\nb = 2\r\n");
         assertThat(body.attribute("b").orElseThrow().range()).hasToString("test.hcl:2:1");
     }

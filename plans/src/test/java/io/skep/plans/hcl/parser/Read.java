@@ -10,7 +10,7 @@ import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.SourceRange;
 import java.util.List;
 
-/** Reads snippets for tests. */
+/** Parses HCL snippets for tests. */
 final class Read {
     private Read() {}
 
@@ -46,7 +46,7 @@ final class Read {
         return diagnostics.list();
     }
 
-    /** {@code line:column-column summary}, or with both lines where they differ. */
+    /** Returns {@code line:column-column summary}, including the end line if it differs from the start line. */
     static String brief(Diagnostic diagnostic) {
         SourceRange place = diagnostic.subject().orElseThrow();
         String end = place.end().line() == place.start().line()

@@ -86,12 +86,12 @@ class TemplateParserTest {
                 "$${x}               # '${x}'",
                 "%{ if x }a%{ endif } # T<if x<a>else<>>",
             })
-    void a_bare_template_has_no_quotes_and_no_backslashes(String text, String expected) {
+    void a_bare_template_treats_quotes_and_backslashes_literally(String text, String expected) {
         assertThat(Shown.of(Read.template(text))).isEqualTo(expected);
     }
 
     @Test
-    void an_interpolation_may_go_over_several_lines() {
+    void an_interpolation_may_span_several_lines() {
         assertThat(Shown.of(Read.attribute("a = \"${\n  x +\n  1\n}\"\n"))).isEqualTo("W{(x + 1)}");
     }
 }

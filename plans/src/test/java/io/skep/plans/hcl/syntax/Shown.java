@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes trees in a short form with every grouping spelled out, for tests to compare. */
+/** Prints syntax trees in a compact form with explicit grouping, for comparison in tests. */
 public final class Shown {
     private Shown() {}
 

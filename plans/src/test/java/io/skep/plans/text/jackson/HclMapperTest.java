@@ -144,14 +144,14 @@ class HclMapperTest {
     }
 
     @Test
-    void one_block_is_a_list_of_one_where_a_list_is_declared() {
+    void binds_a_single_block_to_a_declared_list() {
         assertThat(mapper.readValue("host \"a\" {}\n", Fleet.class).host())
                 .extracting(Host::name)
                 .containsExactly("a");
     }
 
     @Test
-    void blocks_are_bound_to_a_map_by_label_and_know_it() {
+    void binds_blocks_to_a_map_by_label_and_sets_the_label_property() {
         Named named = mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", Named.class);
         assertThat(named.host()).containsOnlyKeys("a", "b");
         assertThat(named.host())
@@ -159,16 +159,16 @@ class HclMapperTest {
     }
 
     @Test
-    void a_single_block_is_bound_by_itself_and_several_are_refused() {
+    void binds_one_block_to_a_single_property_and_rejects_several() {
         assertThat(mapper.readValue("host \"a\" {}\n", Only.class).host().name())
                 .isEqualTo("a");
         assertThatThrownBy(() -> mapper.readValue("host \"a\" {}\nhost \"b\" {}\n", Only.class))
-                .hasMessageContaining("one block is expected, but there are 2")
+                .hasMessageContaining("Expected one block, but found 2")
                 .hasMessageContaining("line: 2");
     }
 
     @Test
-    void labels_are_taken_in_the_order_told() {
+    void binds_labels_in_the_declared_order() {
         Rules rules =
                 mapper.readValue("rule \"k\" \"n\" { on = true }\nrule \"k\" \"m\" { on = false }\n", Rules.class);
         assertThat(rules.rule()).containsExactly(new Rule("n", "k", true), new Rule("m", "k", false));
@@ -177,7 +177,7 @@ class HclMapperTest {
     }
 
     @Test
-    void a_missing_label_is_told_with_its_place() {
+    void reports_a_missing_label_with_its_location() {
         assertThatThrownBy(() -> mapper.readValue("\nrule \"k\" { on = true }\n", Rules.class))
                 .isInstanceOf(DatabindException.class)
                 .hasMessageContaining("2 label(s)")
@@ -185,7 +185,7 @@ class HclMapperTest {
     }
 
     @Test
-    void a_type_property_and_labels_go_together() {
+    void supports_a_type_property_together_with_labels() {
         Shapes shapes = mapper.readValue("""
                 shape "a" {
                   radius = 3
@@ -220,7 +220,7 @@ class HclMapperTest {
     }
 
     @Test
-    void what_was_written_is_read_back() {
+    void written_output_round_trips() {
         Fleet fleet = mapper.readValue(FLEET, Fleet.class);
         assertThat(mapper.writeValueAsString(fleet)).isEqualTo(FLEET);
         Named named = new Named(new LinkedHashMap<>(Map.of("a", fleet.host().getFirst())));
@@ -237,7 +237,7 @@ class HclMapperTest {
                 "{\"a\":\"\\u0000\\u0001\\t\\n\\r\\\"\\\\ ${x} %{y} $${z} $ % é 👩‍👩‍👧\",\"b\":\"<<EOT\"}",
                 "{\"a\":0,\"b\":-1,\"c\":12345678901234567890,\"d\":1.5,\"e\":-2.25E-7}",
             })
-    void any_json_object_goes_through_hcl_unchanged(String json) {
+    void any_json_object_round_trips_through_hcl(String json) {
         JsonNode tree = JsonMapper.builder()
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .build()
@@ -252,21 +252,21 @@ class HclMapperTest {
     }
 
     @Test
-    void what_hcl_cannot_say_is_refused() {
+    void rejects_values_that_hcl_cannot_represent() {
         assertThatThrownBy(() -> mapper.writeValueAsString(List.of(1))).isInstanceOf(StreamWriteException.class);
         assertThatThrownBy(() -> mapper.writeValueAsString("x")).isInstanceOf(StreamWriteException.class);
         assertThatThrownBy(() -> mapper.writeValueAsString(Map.of("a b", 1)))
                 .isInstanceOf(StreamWriteException.class)
-                .hasMessageContaining("\"a b\" is no name");
+                .hasMessageContaining("\"a b\" is not a valid attribute or block name");
         assertThatThrownBy(() -> mapper.writeValueAsString(Map.of("a", Double.NaN)))
                 .hasMessageContaining("NaN");
         Host host = new Host("a", null, null, Map.of());
         assertThatThrownBy(() -> mapper.writeValueAsString(new Named(Map.of("b", host))))
-                .hasMessageContaining("are not their labels");
+                .hasMessageContaining("do not match their labels");
     }
 
     @Test
-    void a_mismatch_is_told_with_its_place_and_path() {
+    void reports_a_type_mismatch_with_its_location_and_path() {
         assertThatThrownBy(() ->
                         mapper.readValue("region = \"eu\"\nhost \"a\" {\n  disk { size = \"big\" }\n}\n", Fleet.class))
                 .isInstanceOf(DatabindException.class)

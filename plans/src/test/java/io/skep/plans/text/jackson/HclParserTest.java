@@ -58,7 +58,7 @@ class HclParserTest {
     }
 
     @Test
-    void blocks_of_one_type_come_together() {
+    void groups_blocks_of_the_same_type() {
         assertThat(json("b {\n x = 1\n}\na = 0\nb {\n x = 2\n}\n")).isEqualTo("{'a':0,'b':[{'x':1},{'x':2}]}");
         assertThat(json("b \"p\" {}\nb \"q\" {}\n")).isEqualTo("{'b':{'p':{},'q':{}}}");
         assertThat(json("b \"p\" {}\nb \"p\" {}\n")).isEqualTo("{'b':{'p':[{},{}]}}");
@@ -67,12 +67,12 @@ class HclParserTest {
     }
 
     @Test
-    void heredocs_are_text() {
+    void reads_heredocs_as_strings() {
         assertThat(json("a = <<-EOT\n  x\n   ${y}\n  EOT\n")).isEqualTo("{'a':'x\\n ${y}\\n'}");
     }
 
     @Test
-    void expressions_are_evaluated_where_a_scope_is_given() {
+    void evaluates_expressions_when_a_scope_is_given() {
         Value.Entries variables = Value.Entries.of(Map.of("n", new Value.Text("bee")));
         HclMapper mapper = HclMapper.evaluating(
                         new Evaluation(Scope.ofValues(Map.of("var", variables)), Functions.in(Path.of(""))))
@@ -92,7 +92,7 @@ class HclParserTest {
     }
 
     @Test
-    void every_token_has_its_place() {
+    void every_token_has_a_location() {
         String hcl = "é = \"ü\" # c\nb \"l\" {\n  c = [1, x]\n}\n";
         List<String> places = new ArrayList<>();
         try (JsonParser parser = new HclFactory().createParser(ObjectReadContext.empty(), hcl)) {
@@ -129,7 +129,7 @@ class HclParserTest {
             a = 1~a {}~       | 2 | 1
             a = 1 / 0~        | 1 | 9
             """)
-    void an_error_has_its_place(String hcl, int line, int column) {
+    void every_error_has_a_location(String hcl, int line, int column) {
         assertThatThrownBy(() -> MAPPER.readTree(hcl.replace('~', '\n')))
                 .isInstanceOf(StreamReadException.class)
                 .satisfies(failure -> {
@@ -149,11 +149,11 @@ class HclParserTest {
                 .isEqualTo("é");
         assertThatThrownBy(() -> MAPPER.readTree(new byte[] {'a', '=', '"', (byte) 0xE9, '"'}))
                 .isInstanceOf(StreamReadException.class)
-                .hasMessageContaining("no UTF-8");
+                .hasMessageContaining("not valid UTF-8");
     }
 
     @Test
-    void numbers_are_exact_and_refused_where_they_do_not_fit() {
+    void numbers_are_exact_and_overflow_is_rejected() {
         assertThat(MAPPER.readTree("a = 123456789012345678901234567890")
                         .get("a")
                         .bigIntegerValue())

@@ -38,19 +38,18 @@ class SecretsReadTest {
                 "upper(var.password)",
                 "sensitive(var.password)"
             })
-    void a_secret_is_refused_where_it_stands_and_not_shown(String expression) {
+    void rejects_a_secret_at_its_location_without_revealing_it(String expression) {
         assertThatThrownBy(() -> MAPPER.readTree("a = " + expression))
                 .isInstanceOfSatisfying(StreamReadException.class, refused -> {
                     assertThat(refused.getOriginalMessage())
-                            .isEqualTo("The value is a secret, which is given only to who asks for it"
-                                    + " (Evaluation.revealingSecrets()).");
+                            .isEqualTo("The value is a secret. To read secrets in plain text, use Evaluation.revealingSecrets().");
                     assertThat(refused.getLocation().getColumnNr()).isEqualTo(5);
                     assertThat(refused.toString()).doesNotContain("unter2").doesNotContain("HUNTER2");
                 });
     }
 
     @Test
-    void a_secret_is_refused_in_an_object_that_is_bound_too() {
+    void rejects_a_secret_when_binding_to_an_object() {
         assertThatThrownBy(() -> MAPPER.readValue("user = var.user\npasswords = [\n  var.password\n]", Login.class))
                 .isInstanceOf(StreamReadException.class)
                 .hasMessageContaining("The value is a secret")
@@ -58,7 +57,7 @@ class SecretsReadTest {
     }
 
     @Test
-    void who_asks_for_secrets_gets_them() {
+    void reveals_secrets_when_requested() {
         HclMapper revealing =
                 HclMapper.evaluating(WITH_A_SECRET.revealingSecrets()).build();
 
@@ -67,13 +66,13 @@ class SecretsReadTest {
     }
 
     @Test
-    void a_mapper_made_anew_from_one_that_refuses_secrets_refuses_them() {
+    void a_rebuilt_mapper_still_rejects_secrets() {
         assertThatThrownBy(() -> MAPPER.rebuild().build().readTree("a = var.password"))
                 .isInstanceOf(StreamReadException.class);
     }
 
     @Test
-    void what_the_file_itself_opens_and_what_is_open_are_given() {
+    void returns_nonsensitive_and_plain_values() {
         assertThat(MAPPER.readTree("a = nonsensitive(var.password)\nb = var.user")
                         .toString())
                 .isEqualTo("{\"a\":\"hunter2\",\"b\":\"bee\"}");
