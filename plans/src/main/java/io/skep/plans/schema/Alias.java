@@ -5,13 +5,14 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * Another name under which an attribute may be written, as another tool's command line has it. Plans and states know the attribute's own name only.
+ * An alternative name for an attribute, taken from another tool's command line. Plans and states use only the
+ * attribute's canonical name.
  *
- * @param unit of a bare number under this name, such as {@code m} for megabytes; empty where it has none
+ * @param unit the unit of a bare number given under this name, such as {@code m} for megabytes; empty if there is none
  */
 public record Alias(String name, String attribute, String unit) {
 
-    /** Reads a table whose lines hold a name without its prefix, the attribute, and a unit where there is one. */
+    /** Parses a table in which each line holds a name without its prefix, the attribute, and an optional unit. */
     static List<Alias> table(String prefix, String lines) {
         return lines.lines()
                 .map(line -> line.strip().split(" +", -1))
@@ -19,7 +20,10 @@ public record Alias(String name, String attribute, String unit) {
                 .toList();
     }
 
-    /** What is written under this name as the attribute has it: a number with its unit, a text with commas as a list. */
+    /**
+     * Converts a value given under this alias to the attribute's form: appends the unit to a number, or splits a
+     * comma-separated string into a list.
+     */
     Value translated(Value written, Type type) {
         if (!unit.isEmpty()) {
             String number = written instanceof Value.Numeric exact

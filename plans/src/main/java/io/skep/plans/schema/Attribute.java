@@ -4,13 +4,15 @@ import io.skep.plans.text.value.Value;
 import java.util.Optional;
 
 /**
- * One attribute of a block or resource.
+ * Describes one attribute of a block or resource.
  *
- * @param required whether it must be written
- * @param otherwise what it is when it is not written; {@link Value#NOTHING}: then it is not looked after
- * @param replaces whether changing it means making the resource anew
- * @param since the first version of what it is written for that knows it, in that one's own numbers; empty: every version
- * @param meaning one sentence for the reference
+ * @param required whether the attribute must be set
+ * @param otherwise the default value; {@link Value#NOTHING} means that skep does not manage the attribute when it is
+ *     unset
+ * @param replaces whether changing the attribute forces replacement of the resource
+ * @param since the first version of the target system that supports the attribute, in that system's numbering; empty if
+ *     all versions do
+ * @param meaning a one-sentence description for the reference documentation
  */
 public record Attribute(
         String name,
@@ -21,27 +23,27 @@ public record Attribute(
         Optional<String> since,
         String meaning) {
 
-    /** An attribute that must be written. */
+    /** Creates a required attribute. */
     public static Attribute required(String name, Type type, String meaning) {
         return new Attribute(name, type, true, Value.NOTHING, false, Optional.empty(), meaning);
     }
 
-    /** An attribute that may be left out and is then not looked after. */
+    /** Creates an optional attribute that skep does not manage when it is unset. */
     public static Attribute optional(String name, Type type, String meaning) {
         return defaulted(name, type, Value.NOTHING, meaning);
     }
 
-    /** An attribute that has a value of its own when it is left out. */
+    /** Creates an optional attribute with a default value. */
     public static Attribute defaulted(String name, Type type, Value otherwise, String meaning) {
         return new Attribute(name, type, false, otherwise, false, Optional.empty(), meaning);
     }
 
-    /** This attribute, but changing it makes the resource anew. */
+    /** Returns a copy that forces replacement of the resource when its value changes. */
     public Attribute replacing() {
         return new Attribute(name, type, required, otherwise, true, since, meaning);
     }
 
-    /** This attribute, which is known since a version. */
+    /** Returns a copy that is supported from the given version on. */
     public Attribute since(String version) {
         return new Attribute(name, type, required, otherwise, replaces, Optional.of(version), meaning);
     }

@@ -19,13 +19,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Turns the value of an attribute into what its type keeps, or says what was expected and what was found. Unknown
- * values pass; secrets are converted inside, and never quoted. After unknown values and secrets have been computed
- * while applying, the same conversion is to be run on them again.
+ * Converts an attribute value to the canonical form of its type, or reports what was expected and what was found.
+ * Unknown values pass through unchanged. Sensitive values are converted inside their wrapper and never quoted. Callers
+ * must run the conversion again once unknown and sensitive values have been computed during apply.
  */
 public final class AttributeConversion {
 
-    /** The key under which a reference to a resource carries its address, so that its kind can be checked. */
+    /** The key under which a resource reference carries its address, so that its kind can be checked. */
     public static final String RESOURCE_KEY = "resource";
 
     private static final Pattern MODULES =
@@ -42,10 +42,10 @@ public final class AttributeConversion {
     }
 
     /**
-     * The converted value; empty where it does not fit, and what is wrong is then added to the diagnostics.
+     * Converts a value. If it does not match the type, adds the errors to the diagnostics and returns empty.
      *
-     * @param path what the value is called in messages: {@code update.delay}
-     * @param place of the value in the file
+     * @param path the name of the value in messages, such as {@code update.delay}
+     * @param place the location of the value in the source file
      */
     public static Optional<Value> convert(Value value, Type type, String path, SourceRange place, Diagnostics diagnostics) {
         return new AttributeConversion(place, true, diagnostics).value(value, type, path);
@@ -114,14 +114,14 @@ public final class AttributeConversion {
     }
 
     private Optional<Value> reference(Value value, String kind, String path) {
-        String expected = "a " + kind + ", written " + kind + ".NAME, or its name";
+        String expected = "a " + kind + " reference (" + kind + ".NAME) or name";
         if (value instanceof Entries entries && entries.entries().containsKey(RESOURCE_KEY)) {
             String resource = entries.get(RESOURCE_KEY) instanceof Value.Text(String text) ? text : "";
             String own = MODULES.matcher(resource).replaceFirst("");
             if (!own.startsWith(kind + ".")) {
                 diagnostics.add(Diagnostic.error(
                         "Wrong kind of reference",
-                        "\"" + path + "\" must be " + expected + ", and this is " + resource + ".",
+                        "\"" + path + "\" must be " + expected + ", but it is " + resource + ".",
                         place));
                 return Optional.empty();
             }
@@ -152,7 +152,7 @@ public final class AttributeConversion {
                                 .toList()));
     }
 
-    /** A key whose value is null is not in the map. */
+    /** Converts a map, dropping keys whose value is null. */
     private Optional<Value> map(Value value, Type element, String path) {
         if (!(value instanceof Entries entries)) {
             return wrong(path, "a map", value);
@@ -179,13 +179,13 @@ public final class AttributeConversion {
     private Diagnostic told(String path, String expected, Value found) {
         return Diagnostic.error(
                 "Wrong type of value",
-                "\"" + path + "\" must be " + expected + ", and this is " + shown(found) + ".",
+                "\"" + path + "\" must be " + expected + ", but it is " + shown(found) + ".",
                 place);
     }
 
     private String shown(Value found) {
         if (!quoting) {
-            return "a sensitive value that is not";
+            return "a sensitive value that does not meet this requirement";
         }
         return switch (found) {
             case Value.Text _, Value.Numeric _, Value.Bool _ -> ValuePrinter.kind(found) + ", " + ValuePrinter.brief(found);

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Blocks whose label is computed: {@code driver = { (var.driver) = { ... } }} says the same as a block {@code driver} with
- * that label. The object's only key is the label; its attributes are checked as if they were written in the block.
+ * Supports blocks with a computed label: {@code driver = { (var.driver) = { ... } }} is equivalent to a {@code driver}
+ * block with that label. The object's only key is the label, and its attributes are validated as if they were written
+ * in the block.
  */
 final class ComputedBlocks implements Function<Expression, Optional<Value>> {
 
@@ -32,14 +33,16 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
         this.diagnostics = diagnostics;
     }
 
-    /** The value of an expression, be it written or made by {@link #block}. */
+    /** Returns the value of an expression, which may be a placeholder created by {@link #block}. */
     @Override
     public Optional<Value> apply(Expression expression) {
         Value known = computed.get(expression);
         return known == null ? evaluation.apply(expression) : Optional.of(known);
     }
 
-    /** The block an attribute stands for; empty when it cannot be one, which has then been reported. */
+    /**
+     * Returns the block that an attribute stands for. If it is not a valid block, reports an error and returns empty.
+     */
     Optional<Block> block(AttributeSyntax attribute) {
         Optional<Value> value = evaluation.apply(attribute.expression());
         if (value.isEmpty()) {
@@ -59,11 +62,10 @@ final class ComputedBlocks implements Function<Expression, Optional<Value>> {
                     attribute.range()));
         }
         diagnostics.add(Diagnostic.error(
-                        "Wrong block",
+                        "Invalid block",
                         "\"" + attribute.name() + "\" must be an object with one key, whose value is an object.",
                         attribute.expression().range())
-                .withHint("Write " + attribute.name() + " \"...\" { ... }, or " + attribute.name()
-                        + " = { (key) = { ... } } where the key is computed."));
+                .withHint("Write " + attribute.name() + " \"...\" { ... }, or " + attribute.name() + " = { (key) = { ... } } if the label is computed."));
         return Optional.empty();
     }
 

@@ -5,10 +5,11 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.SortedMap;
 
 /**
- * A body that was checked against its schema.
+ * A block body that was validated against its schema.
  *
- * @param values attributes, defaults filled in; a nested block as an object, a repeated one as a list of objects, a
- *     labelled one as an object with one key
- * @param written the attributes and blocks the user wrote by path, {@code driver.lab.memory}, {@code mount[0].source}
+ * @param values the attributes, with defaults filled in. A nested block is an object, a repeated block a list of
+ *     objects, and a labeled block an object with one key.
+ * @param written the locations of the attributes and blocks that the user wrote, by path, such as {@code
+ *     driver.lab.memory} or {@code mount[0].source}
  */
 public record DecodedBody(Entries values, SortedMap<String, SourceRange> written) {}

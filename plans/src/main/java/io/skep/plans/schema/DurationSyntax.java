@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people and Docker write them: {@code 1m30s}, {@code 500ms}; see Go's time.ParseDuration. */
+/**
+ * Parses and formats durations in Docker's syntax, such as {@code 1m30s} or {@code 500ms}. See Go's time.ParseDuration.
+ */
 public final class DurationSyntax {
 
     private static final Pattern FORM = Pattern.compile("(?:\\d{1,12}(?:\\.\\d{1,9})?(?:h|ms|m|s|us|µs|ns))+");
@@ -22,12 +24,12 @@ public final class DurationSyntax {
 
     private DurationSyntax() {}
 
-    /** The shortest way to write a duration; empty where the text is none. */
+    /** Returns the shortest spelling of a duration, or empty if the text is not a duration. */
     public static Optional<String> canonical(String text) {
         return nanoseconds(text).map(DurationSyntax::text);
     }
 
-    /** The duration in nanoseconds, as the Engine API wants it; empty where the text is none. */
+    /** Returns the duration in nanoseconds, the unit of the Engine API, or empty if the text is not a duration. */
     public static Optional<Long> nanoseconds(String text) {
         if (text.equals("0")) {
             return Optional.of(0L);

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One field of a block as people read of it: the guide to all fields and {@code skep explain} are made of these.
+ * The user-facing description of one field of a block, used by the field reference and by {@code skep explain}.
  *
- * @param path where it stands in its block: {@code port[].mode}
- * @param holds what may be written, in the words with which variables declare their types
- * @param otherwise what it is when it is left out: {@code required}, a value, or nothing
- * @param since the first version of the Engine API that knows it; empty: every one
- * @param replaces whether another value makes the thing anew
+ * @param path the position of the field in its block, such as {@code port[].mode}
+ * @param holds the accepted type, in the notation of variable type constraints
+ * @param otherwise what applies when the field is omitted: {@code required}, a default value, or an empty string
+ * @param since the first Engine API version that supports the field; empty if all versions do
+ * @param replaces whether changing the field forces replacement
  */
 public record FieldDescription(
         String path, String holds, String otherwise, Optional<String> since, boolean replaces, String meaning) {
 
-    /** What an attribute is for people. */
+    /** Describes an attribute. */
     public static FieldDescription of(String path, Attribute attribute) {
         return new FieldDescription(
                 path,
@@ -30,7 +30,7 @@ public record FieldDescription(
                 attribute.meaning());
     }
 
-    /** All fields of a block and of the blocks in it, but for those that depend on a block's label. */
+    /** Describes all fields of a block and its nested blocks, except those that depend on a block's label. */
     public static List<FieldDescription> of(Schema schema) {
         List<FieldDescription> fields = new ArrayList<>();
         gather(fields, "", schema);

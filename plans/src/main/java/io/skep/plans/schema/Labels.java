@@ -8,25 +8,25 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The labels that a block may bear, each with a schema of its own. A schema is asked for only once a block bears its label: finding it may
- * take long.
+ * The labels that a block accepts, each with its own schema. A schema is loaded only when a block uses its label,
+ * because loading can be slow.
  */
 public record Labels(SortedSet<String> names, Function<String, Schema> schemas) {
 
-    /** For a block without label. */
+    /** The value for a block that takes no label. */
     public static final Labels NONE = of(new TreeMap<>());
 
-    /** Labels whose schemas are at hand. */
+    /** Creates labels from schemas that are already loaded. */
     public static Labels of(SortedMap<String, Schema> schemas) {
         return new Labels(new TreeSet<>(schemas.keySet()), name -> schemas.getOrDefault(name, Schema.EMPTY));
     }
 
-    /** Whether the block has no label. */
+    /** Returns whether the block takes no label. */
     public boolean isEmpty() {
         return names.isEmpty();
     }
 
-    /** The schema of a label; empty where a block may not bear it. */
+    /** Returns the schema for a label, or empty if the label is not allowed. */
     public Optional<Schema> schema(String label) {
         return names.contains(label) ? Optional.of(schemas.apply(label)) : Optional.empty();
     }

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The attributes and nested blocks a block may hold, or the attributes a resource's spec has. Immutable. */
+/** The attributes and nested blocks that a block accepts, or the attributes of a resource's spec. Immutable. */
 public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias> aliases) {
 
-    /** Nothing may be written. */
+    /** A schema that accepts no attributes or blocks. */
     public static final Schema EMPTY = new Schema(List.of(), List.of());
 
     public Schema {
@@ -16,39 +16,39 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
         aliases = List.copyOf(aliases);
         for (Alias alias : aliases) {
             if (attributes.stream().noneMatch(each -> each.name().equals(alias.attribute()))) {
-                throw new IllegalArgumentException(alias + " stands for no attribute");
+                throw new IllegalArgumentException(alias + " refers to an unknown attribute");
             }
         }
     }
 
-    /** One whose attributes have one name each. */
+    /** Creates a schema without aliases. */
     public Schema(List<Attribute> attributes, List<Nested> blocks) {
         this(attributes, blocks, List.of());
     }
 
-    /** A schema of attributes only. */
+    /** Creates a schema that has only attributes. */
     public static Schema of(Attribute... attributes) {
         return new Schema(List.of(attributes), List.of());
     }
 
-    /** This with more attributes. */
+    /** Returns a copy with additional attributes. */
     public Schema withAttributes(List<Attribute> more) {
         List<Attribute> all = new ArrayList<>(attributes);
         all.addAll(more);
         return new Schema(all, blocks, aliases);
     }
 
-    /** This with one more nested block. */
+    /** Returns a copy with an additional nested block. */
     public Schema withBlock(String name, boolean required, boolean repeated, Schema inner) {
         return with(new Nested(name, required, repeated, Labels.NONE, inner));
     }
 
-    /** This with one more nested block that has a label, each label with a schema of its own. */
+    /** Returns a copy with an additional labeled block, in which each label has its own schema. */
     public Schema withLabelledBlock(String name, boolean required, Labels labelled) {
         return with(new Nested(name, required, false, labelled, EMPTY));
     }
 
-    /** The attribute of a name. */
+    /** Returns the attribute with the given name. */
     public Optional<Attribute> attribute(String name) {
         for (Attribute each : attributes) {
             if (each.name().equals(name)) {
@@ -58,7 +58,7 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
         return Optional.empty();
     }
 
-    /** The nested block of a name. */
+    /** Returns the nested block with the given name. */
     public Optional<Nested> block(String name) {
         for (Nested each : blocks) {
             if (each.name().equals(name)) {
@@ -68,12 +68,15 @@ public record Schema(List<Attribute> attributes, List<Nested> blocks, List<Alias
         return Optional.empty();
     }
 
-    /** This schema with other names for attributes, a line each: the name behind the prefix, the attribute, and a unit where numbers have one. */
+    /**
+     * Returns a copy with the given attribute aliases. Each line of the table holds the name without the prefix, the
+     * attribute, and an optional unit for bare numbers.
+     */
     public Schema withAliases(String prefix, String table) {
         return new Schema(attributes, blocks, Alias.table(prefix, table));
     }
 
-    /** The alias of a name, which may have underscores for its dashes. */
+    /** Returns the alias with the given name, in which underscores may replace dashes. */
     Optional<Alias> alias(String name) {
         for (Alias each : aliases) {
             if (each.name().equals(name.replace('_', '-'))) {

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads a body by a schema: evaluates and converts its attributes, fills in defaults, goes into nested blocks, and
- * reports everything that does not fit, each at its place.
+ * Decodes a block body against a schema. It evaluates and converts attributes, fills in defaults, descends into nested
+ * blocks, and reports every violation at its source location.
  */
 public final class SchemaDecoder {
 
@@ -38,11 +38,11 @@ public final class SchemaDecoder {
     }
 
     /**
-     * The checked body. It is as complete as the errors allow; whether it may be used the diagnostics tell.
+     * Decodes a body as far as its errors allow. Callers must check the diagnostics before using the result.
      *
-     * @param title of the block in messages: {@code host "web"}
-     * @param besides names of attributes that are allowed and are somebody else's to read
-     * @param evaluation gives an expression its value, or reports why it has none
+     * @param title the name of the block in messages, such as {@code host "web"}
+     * @param besides additional attribute names that are allowed and that the caller reads itself
+     * @param evaluation evaluates an expression, or reports why it cannot
      */
     public static DecodedBody decode(
             Body body,
@@ -67,8 +67,8 @@ public final class SchemaDecoder {
             Optional<Alias> alias = schema.alias(attribute.name());
             Optional<Attribute> known =
                     schema.attribute(alias.map(Alias::attribute).orElse(attribute.name()));
-            if (known.isEmpty() && labelled(schema, attribute.name())) {
-                continue; // read with the blocks
+            if (known.isEmpty() && isLabeledBlock(schema, attribute.name())) {
+                continue; // decoded together with the blocks
             }
             if (known.isEmpty()) {
                 unknownAttribute(attribute, schema, title, besides);
@@ -88,13 +88,13 @@ public final class SchemaDecoder {
         return new Entries(values);
     }
 
-    /** Notes under which name an attribute is written, and refuses a second one. */
+    /** Records the name under which an attribute is set, and rejects a second name for the same attribute. */
     private void once(AttributeSyntax attribute, Attribute known, Map<String, String> spelled) {
         String first = spelled.putIfAbsent(known.name(), attribute.name());
         if (first != null && !first.equals(attribute.name())) {
             diagnostics.error(
                     "Duplicate attribute",
-                    "\"" + first + "\" and \"" + attribute.name() + "\" are two names of one setting; keep one.",
+                    "\"" + first + "\" and \"" + attribute.name() + "\" are two names for the same attribute. Remove one.",
                     attribute.nameRange());
         }
     }
@@ -136,7 +136,7 @@ public final class SchemaDecoder {
         if (attribute.required() && !named.contains(attribute.name())) {
             diagnostics.error(
                     "Missing attribute",
-                    title + " needs the attribute \"" + attribute.name() + "\": " + attribute.meaning(),
+                    title + " requires the attribute \"" + attribute.name() + "\": " + attribute.meaning(),
                     header);
         }
         boolean given = values.containsKey(attribute.name());
@@ -194,7 +194,7 @@ public final class SchemaDecoder {
             if (nested.required() && computed.isEmpty()) {
                 String label = nested.labelled().isEmpty() ? "" : " \"...\"";
                 diagnostics.error(
-                        "Missing block", title + " needs a block " + nested.name() + label + " { ... }.", header);
+                        "Missing block", title + " requires the block " + nested.name() + label + " { ... }.", header);
             }
             return;
         }
@@ -202,8 +202,7 @@ public final class SchemaDecoder {
             blocks.subList(1, blocks.size())
                     .forEach(again -> diagnostics.error(
                             "Duplicate block",
-                            title + " may have one block \"" + nested.name() + "\"; the first is at "
-                                    + blocks.getFirst().header() + ".",
+                            title + " can have only one \"" + nested.name() + "\" block. The first is at " + blocks.getFirst().header() + ".",
                             again.header()));
             one(blocks.getFirst(), nested, title, prefix + nested.name())
                     .ifPresent(value -> values.put(nested.name(), value));
@@ -224,7 +223,7 @@ public final class SchemaDecoder {
             if (!block.labels().isEmpty()) {
                 diagnostics.error(
                         "Unexpected label",
-                        "The block \"" + block.type() + "\" has no label.",
+                        "The block \"" + block.type() + "\" does not take a label.",
                         block.labels().getFirst().range());
             }
             return Optional.of(body(block.body(), nested.schema(), inner, block.header(), path + ".", Set.of()));
@@ -232,22 +231,20 @@ public final class SchemaDecoder {
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
-                    "The block \"" + block.type() + "\" has one label: "
-                            + words(nested.labelled().names()) + ".",
+                    "The block \"" + block.type() + "\" requires exactly one label: " + words(nested.labelled().names()) + ".",
                     block.header());
             return Optional.empty();
         }
-        return labelled(block, nested, inner, path);
+        return decodeLabeledBlock(block, nested, inner, path);
     }
 
-    private Optional<Entries> labelled(Block block, Nested nested, String inner, String path) {
+    private Optional<Entries> decodeLabeledBlock(Block block, Nested nested, String inner, String path) {
         String label = block.labels().getFirst().text();
         Optional<Schema> schema = nested.labelled().schema(label);
         if (schema.isEmpty()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unknown " + block.type(),
-                    "There is no " + block.type() + " \"" + label + "\"; known are "
-                            + words(nested.labelled().names()) + ".",
+                    "There is no " + block.type() + " \"" + label + "\". Available: " + words(nested.labelled().names()) + ".",
                     block.labels().getFirst().range());
             diagnostics.add(NameSuggester.hint(label, nested.labelled().names())
                     .map(diagnostic::withHint)
@@ -259,7 +256,7 @@ public final class SchemaDecoder {
         return Optional.of(new Entries(one));
     }
 
-    private static boolean labelled(Schema schema, String name) {
+    private static boolean isLabeledBlock(Schema schema, String name) {
         return schema.block(name).map(block -> !block.labelled().isEmpty()).orElse(false);
     }
 

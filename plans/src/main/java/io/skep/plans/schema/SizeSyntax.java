@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sizes as Docker writes them: {@code 512m}, {@code 2g}, {@code 1.5GiB}; always in powers of 1024. */
+/**
+ * Parses sizes in Docker's syntax, such as {@code 512m}, {@code 2g} or {@code 1.5GiB}. Units are always powers of 1024.
+ */
 final class SizeSyntax {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([kmgtp]?)(?:i?b)?");
@@ -16,7 +18,7 @@ final class SizeSyntax {
 
     private SizeSyntax() {}
 
-    /** The number of bytes; empty where the text is no size or no whole number of bytes fits a long. */
+    /** Returns the number of whole bytes, or empty if the text is not a size or the result does not fit in a long. */
     static Optional<BigDecimal> bytes(String text) {
         Matcher matcher = FORM.matcher(text.toLowerCase(Locale.ROOT));
         if (!matcher.matches()) {

@@ -2,19 +2,19 @@ package io.skep.plans.schema;
 
 import java.util.List;
 
-/** What an attribute holds. Conversion and the message for a wrong value are {@link AttributeConversion}'s. */
+/** The type of an attribute. {@link AttributeConversion} converts values to it and reports mismatches. */
 public sealed interface Type {
 
-    /** A string; numbers and truth values are turned into one. */
+    /** A string. Numbers and booleans are converted to strings. */
     record Text() implements Type {}
 
-    /** A number. {@code whole} refuses fractions. */
+    /** A number. If {@code whole} is true, fractions are rejected. */
     record Number(boolean whole) implements Type {}
 
-    /** True or false. */
+    /** A boolean. */
     record Bool() implements Type {}
 
-    /** One of a few words. */
+    /** One of a fixed set of strings. */
     record OneOf(List<String> words) implements Type {
         public OneOf {
             words = List.copyOf(words);
@@ -22,34 +22,34 @@ public sealed interface Type {
     }
 
     /**
-     * A string of a form.
+     * A string that matches a pattern.
      *
-     * @param pattern a regular expression that all of it matches
-     * @param expected what it looks like, in a message: {@code a limit such as "1024" or "1024:2048"}
+     * @param pattern a regular expression that the whole string must match
+     * @param expected a description for messages, for example {@code a limit such as "1024" or "1024:2048"}
      */
     record Form(String pattern, String expected) implements Type {}
 
-    /** A duration such as {@code "10s"}, {@code "1m30s"}, {@code "500ms"}; kept in this shortest form. */
+    /** A duration such as {@code "10s"}, {@code "1m30s"} or {@code "500ms"}, stored in its shortest spelling. */
     record Duration() implements Type {}
 
-    /** A number of bytes, written {@code "512m"}, {@code "2g"} or as a number; kept as a number of bytes. */
+    /** A size, written as {@code "512m"}, {@code "2g"} or a number, and stored as a number of bytes. */
     record Size() implements Type {}
 
     /**
-     * Another resource of a kind, {@code network.showcase}, or its name as a string; kept as its address without the
-     * kind, {@code showcase} or {@code worker["a"]}.
+     * A reference to a resource of the given kind, such as {@code network.showcase}, or its name as a string. It is
+     * stored as the address without the kind: {@code showcase} or {@code worker["a"]}.
      */
     record Reference(String kind) implements Type {}
 
-    /** A list. {@code ordered} is false where the order of its elements means nothing: it is then kept sorted. */
+    /** A list. If {@code ordered} is false, the order of elements is irrelevant and the list is stored sorted. */
     record ListOf(Type element, boolean ordered) implements Type {}
 
     /**
-     * A map. {@code shared} when others may keep keys of their own in it (labels of a node): only keys that are or were
-     * ours compare.
+     * A map. If {@code shared} is true, other tools may add their own keys, as with node labels, and only keys that
+     * skep manages or used to manage are compared.
      */
     record MapOf(Type element, boolean shared) implements Type {}
 
-    /** Anything; for options that are passed on as they are. */
+    /** Any value, for options that are passed through unchanged. */
     record Anything() implements Type {}
 }

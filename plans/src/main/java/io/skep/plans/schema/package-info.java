@@ -1,4 +1,7 @@
-/** What may be written in a block, and how the attributes of a resource compare. */
+/**
+ * Schemas that define which attributes and nested blocks a block accepts and how a resource's attributes are compared,
+ * with the decoder that validates blocks against them.
+ */
 @NullMarked
 package io.skep.plans.schema;
 

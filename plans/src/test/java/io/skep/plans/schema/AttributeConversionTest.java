@@ -47,13 +47,13 @@ class AttributeConversionTest {
         "7ns, 7ns",
         "61.25s, 1m1.25s",
     })
-    void a_duration_is_kept_in_its_shortest_form(String written, String kept) {
+    void normalizes_a_duration_to_its_shortest_form(String written, String kept) {
         assertThat(converted(Values.text(written), new Type.Duration())).isEqualTo("\"" + kept + "\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10", "s", "-5s", "1 s", "10x", "1m 30s", "99999999999h"})
-    void what_is_no_duration_is_refused(String written) {
+    void rejects_an_invalid_duration(String written) {
         assertThat(problem(Values.text(written), new Type.Duration()))
                 .startsWith("main.hcl:3:7: Wrong type of value; \"delay\" must be a duration such as \"10s\"");
     }
@@ -69,12 +69,12 @@ class AttributeConversionTest {
         "10b, 10",
         "1 mb, 1048576",
     })
-    void a_size_is_kept_in_bytes(String written, String kept) {
+    void converts_a_size_to_bytes(String written, String kept) {
         assertThat(converted(Values.text(written), new Type.Size())).isEqualTo(kept);
     }
 
     @Test
-    void a_number_is_a_size_too_and_nonsense_is_none() {
+    void accepts_a_number_as_a_size_and_rejects_other_text() {
         assertThat(converted(Values.number(7), new Type.Size())).isEqualTo("7");
         assertThat(problem(Values.text("big"), new Type.Size()))
                 .contains("\"512m\"")
@@ -82,7 +82,7 @@ class AttributeConversionTest {
     }
 
     @Test
-    void primitives_become_what_is_wanted() {
+    void converts_primitives_to_the_attribute_type() {
         assertThat(converted(Values.number(5), new Type.Text())).isEqualTo("\"5\"");
         assertThat(converted(Values.bool(true), new Type.Text())).isEqualTo("\"true\"");
         assertThat(converted(Values.text("5"), new Type.Number(true))).isEqualTo("5");
@@ -91,18 +91,17 @@ class AttributeConversionTest {
     }
 
     @Test
-    void what_was_expected_and_found_is_said() {
+    void reports_the_expected_and_actual_types() {
         assertThat(problem(Values.text("5.5"), new Type.Number(true)))
-                .isEqualTo("main.hcl:3:7: Wrong type of value; \"delay\" must be a whole number, and this is a string,"
-                        + " \"5.5\".");
-        assertThat(problem(Entries.NONE, new Type.Text())).contains("must be a string, and this is an object.");
+                .isEqualTo("main.hcl:3:7: Wrong type of value; \"delay\" must be a whole number, but it is a string," + " \"5.5\".");
+        assertThat(problem(Entries.NONE, new Type.Text())).contains("must be a string, but it is an object.");
         assertThat(problem(Values.number(1), new Type.Bool()))
                 .contains("must be true or false")
                 .contains("a number, 1");
     }
 
     @Test
-    void a_word_that_is_not_in_the_list_is_corrected() {
+    void suggests_a_correction_for_an_invalid_choice() {
         Type words = new Type.OneOf(List.of("overlay", "bridge"));
 
         assertThat(converted(Values.text("bridge"), words)).isEqualTo("\"bridge\"");
@@ -112,7 +111,7 @@ class AttributeConversionTest {
     }
 
     @Test
-    void a_reference_gives_the_address_without_its_kind_and_a_string_is_taken_as_it_is() {
+    void converts_a_reference_to_its_address_without_the_kind_and_keeps_a_string() {
         Type network = new Type.Reference("network");
         Entries instance = Entries.of(Map.of("resource", Values.text("network.net[\"a\"]"), "name", Values.text("x")));
 
@@ -121,12 +120,12 @@ class AttributeConversionTest {
         assertThat(converted(Values.text("front"), network)).isEqualTo("\"front\"");
         assertThat(problem(Entries.of(Map.of("resource", Values.text("host.web"))), network))
                 .contains("Wrong kind of reference")
-                .contains("this is host.web");
+                .contains("it is host.web");
         assertThat(problem(Values.number(3), network)).contains("network.NAME");
     }
 
     @Test
-    void an_unordered_list_is_sorted_and_has_no_duplicates() {
+    void sorts_and_deduplicates_an_unordered_list() {
         Items list = Values.texts(List.of("b", "a", "b"));
 
         assertThat(converted(list, new Type.ListOf(new Type.Text(), false))).isEqualTo("[\"a\", \"b\"]");
@@ -136,7 +135,7 @@ class AttributeConversionTest {
     }
 
     @Test
-    void every_wrong_element_is_named() {
+    void reports_every_invalid_element() {
         Diagnostics problems = new Diagnostics();
         Items list = new Items(List.of(Values.number(1), Values.text("x"), Values.bool(true)));
 
@@ -148,14 +147,14 @@ class AttributeConversionTest {
     }
 
     @Test
-    void a_null_in_a_map_is_not_there() {
+    void drops_null_values_from_a_map() {
         Entries map = Entries.of(Map.of("a", Value.NOTHING, "b", Values.number(1)));
 
         assertThat(converted(map, new Type.MapOf(new Type.Text(), false))).isEqualTo("{b = \"1\"}");
     }
 
     @Test
-    void unknown_values_pass_and_secrets_are_converted_inside() {
+    void passes_unknown_values_through_and_converts_the_content_of_secrets() {
         Later later = new Later(SOURCE, new TreeSet<>());
         Secret secret = new Secret(Values.text("5"), SOURCE);
 

@@ -5,17 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Splits a string into what a reader sees as its characters. */
+/** Splits a string into grapheme clusters, the characters that a reader perceives. */
 public final class Graphemes {
 
     private Graphemes() {}
 
     private static final int LONGEST = 1_000_000;
 
-    /** Fails with {@link OperandException} where the string is too long to be cut up. */
+    /**
+     * Returns the grapheme clusters of the string.
+     *
+     * @throws OperandException if the string is too long to split
+     */
     public static List<String> of(String text) {
         if (text.length() > LONGEST) {
-            throw OperandException.of("String too long", "Only strings of up to " + LONGEST + " characters can be cut up.");
+            throw OperandException.of("String too long", "Only strings of up to " + LONGEST + " characters can be split into characters.");
         }
         BreakIterator breaks = BreakIterator.getCharacterInstance(Locale.ROOT);
         breaks.setText(text);

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Writes known values as JSON without any space, with the keys of objects in their order. */
+/** Encodes known values as compact JSON, with object keys in sorted order. */
 public final class JsonEncoder {
 
     private final StringBuilder json = new StringBuilder();
 
     private JsonEncoder() {}
 
-    /** The text. */
+    /** Returns the JSON text of a value that contains no unknown or sensitive parts. */
     public static String of(Value value) {
         JsonEncoder text = new JsonEncoder();
         text.write(value);
@@ -31,7 +31,7 @@ public final class JsonEncoder {
                 list(members.stream().<Value>map(Value.Text::new).toList());
             case Value.Entries(SortedMap<String, Value> entries) -> object(entries);
             case Value.Later _, Value.Secret _, Value.Masked _ ->
-                throw new IllegalArgumentException("functions get known values only");
+                throw new IllegalArgumentException("only known, non-sensitive values can be encoded");
         }
     }
 
@@ -57,7 +57,7 @@ public final class JsonEncoder {
         json.append(entries.isEmpty() ? "{}" : "}");
     }
 
-    /** The characters that would end a script in a web page are escaped, too, as other tools of this language do. */
+    /** Writes a string literal. Like other HCL tools, it also escapes characters that could end an HTML script. */
     private void string(String text) {
         json.append('"');
         for (int index = 0; index < text.length(); index++) {

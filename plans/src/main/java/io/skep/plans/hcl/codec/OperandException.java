@@ -3,8 +3,8 @@ package io.skep.plans.hcl.codec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown by an operation or function that cannot work on its operands; the evaluator, which knows the place, turns it
- * into a failure with the place.
+ * Thrown by an operator or function that rejects its operands. It carries no source location; the evaluator adds one
+ * when it converts the exception to a diagnostic.
  */
 public final class OperandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -22,17 +22,17 @@ public final class OperandException extends RuntimeException {
         this.hint = hint;
     }
 
-    /** A problem of the operation as a whole. */
+    /** Creates an exception about the operation as a whole. */
     public static OperandException of(String summary, String detail) {
         return new OperandException(summary, detail, -1, null);
     }
 
-    /** A problem with one operand, counted from 0. */
+    /** Creates an exception about the operand at a zero-based index. */
     public static OperandException at(int operand, String summary, String detail) {
         return new OperandException(summary, detail, operand, null);
     }
 
-    /** The same with what to type instead. */
+    /** Returns a copy with a hint that suggests a correction. */
     public OperandException withHint(@Nullable String better) {
         return new OperandException(summary, detail, operand, better);
     }

@@ -5,8 +5,9 @@ import com.google.re2j.Pattern;
 import java.util.regex.MatchResult;
 
 /**
- * What a match is replaced with: {@code $1}, {@code $name} and {@code ${name}} are groups, {@code $$} is a dollar sign, all
- * else is itself. A name goes as far as letters, digits and underscores do; a group that does not exist is empty.
+ * The replacement template for a regular expression match. {@code $1}, {@code $name} and {@code ${name}} refer to
+ * groups, {@code $$} is a dollar sign, and everything else is literal. A name extends over all following letters,
+ * digits and underscores. A group that does not exist expands to the empty string.
  */
 public final class RegexReplacement {
 

@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** About how large a regular expression becomes when its counted repetitions, which may be nested, are written out. */
+/** Estimates the size of a regular expression after its counted repetitions, which may be nested, are expanded. */
 public final class RegexSize {
 
     private static final Pattern COUNT = Pattern.compile("\\{(\\d{1,9})(?:,(\\d{0,9}))?}");
@@ -76,7 +76,7 @@ public final class RegexSize {
         sum = Math.min(ENOUGH, sum + grown);
     }
 
-    /** A closing bracket right at the start of a class is part of it. */
+    /** Returns the index after a character class. A closing bracket at the very start of the class is a literal. */
     private int endOfClass(int start) {
         int at = start + 1;
         at += pattern.startsWith("^", at) ? 1 : 0;

@@ -1,27 +1,27 @@
 package io.skep.plans.hcl.codec;
 
-/** How large values may grow, so that a slip in a file ends in a message and not in a full memory. */
+/** Size limits for values, so that a mistake in a topology produces a diagnostic instead of exhausting memory. */
 public final class ValueLimits {
 
-    /** The longest string, in chars. */
+    /** The maximum length of a string, in chars. */
     public static final int LONGEST_TEXT = 16 * 1024 * 1024;
 
-    /** The most elements a list, set or object may have. */
+    /** The maximum number of elements in a list, set or object. */
     public static final int MOST_ELEMENTS = 100_000;
 
     private ValueLimits() {}
 
-    /** Fails with {@link OperandException} where a string would become too long. */
+    /** Throws {@link OperandException} if a string of this length would exceed the limit. */
     public static void text(long length) {
         if (length > LONGEST_TEXT) {
-            throw OperandException.of("String too long", "A string may have up to " + LONGEST_TEXT + " characters.");
+            throw OperandException.of("String too long", "A string can have at most " + LONGEST_TEXT + " characters.");
         }
     }
 
-    /** Fails with {@link OperandException} where a collection would become too large. */
+    /** Throws {@link OperandException} if a collection of this size would exceed the limit. */
     public static void elements(long count) {
         if (count > MOST_ELEMENTS) {
-            throw OperandException.of("Collection too large", "A collection may have up to " + MOST_ELEMENTS + " elements.");
+            throw OperandException.of("Collection too large", "A collection can have at most " + MOST_ELEMENTS + " elements.");
         }
     }
 }

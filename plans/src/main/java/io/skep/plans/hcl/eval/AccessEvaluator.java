@@ -18,7 +18,7 @@ import io.skep.plans.text.value.Value.Text;
 import java.util.List;
 import java.util.Optional;
 
-/** Names, attributes and indexes. */
+/** Evaluates name references, attribute accesses and index expressions. */
 final class AccessEvaluator {
 
     private final Evaluator evaluator;
@@ -73,7 +73,7 @@ final class AccessEvaluator {
                 operands -> Indexing.element(operands.get(0), operands.get(1)));
     }
 
-    /** A source of which one element will be taken: a member of a group is told which. */
+    /** Evaluates the source of an attribute or index access. A group member is passed the key that will be read. */
     private Value source(Expression source, Scope scope, Value element) {
         if (source instanceof GetAttribute get
                 && get.source() instanceof Variable(String name, SourceRange range)
@@ -114,7 +114,7 @@ final class AccessEvaluator {
     }
 
     static EvaluationFailure unknownName(String name, SourceRange range, Scope scope) {
-        Diagnostic diagnostic = Diagnostic.error("Unknown name", "Nothing is named \"" + name + "\" here.", range);
+        Diagnostic diagnostic = Diagnostic.error("Unknown name", "The name \"" + name + "\" is not defined in this scope.", range);
         return new EvaluationFailure(List.of(
                 NameSuggester.hint(name, scope.names()).map(diagnostic::withHint).orElse(diagnostic)));
     }

@@ -13,16 +13,16 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Operators on known values. Numbers are exact; only a quotient without end is rounded. */
+/** Applies operators to known values. Arithmetic is exact; only a non-terminating quotient is rounded. */
 final class Arithmetic {
 
-    /** Digits of a quotient that has no end. */
+    /** The precision of a non-terminating quotient. */
     private static final MathContext QUOTIENT = new MathContext(100, RoundingMode.HALF_EVEN);
 
-    /** The digits of a result that the rounding error of a quotient does not reach. */
+    /** The leading digits of a result that are unaffected by the rounding error of a quotient. */
     private static final MathContext RELIABLE = new MathContext(85, RoundingMode.HALF_EVEN);
 
-    /** A result whose reliable digits end within this many is taken to be exact. */
+    /** A result is treated as exact if its reliable digits, without trailing zeros, number at most this many. */
     private static final int EXACT_DIGITS = 70;
 
     private Arithmetic() {}
@@ -38,7 +38,7 @@ final class Arithmetic {
         return switch (operator) {
             case EQUAL -> new Bool(left.equals(right));
             case NOT_EQUAL -> new Bool(!left.equals(right));
-            case OR, AND -> throw new IllegalArgumentException(operator.symbol() + " is not strict");
+            case OR, AND -> throw new IllegalArgumentException(operator.symbol() + " is a short-circuit operator");
             case GREATER, GREATER_OR_EQUAL, LESS, LESS_OR_EQUAL, ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO ->
                 numeric(operator, number(operator.symbol(), left, 0), number(operator.symbol(), right, 1));
         };
@@ -86,7 +86,7 @@ final class Arithmetic {
 
     private static Numeric fitting(BigDecimal number) {
         if (!Conversions.fits(number)) {
-            throw OperandException.of("Number too large", "Numbers may have up to " + Conversions.LARGEST_NUMBER + " digits.");
+            throw OperandException.of("Number too large", "A number can have at most " + Conversions.LARGEST_NUMBER + " digits.");
         }
         return new Numeric(number);
     }
@@ -106,10 +106,10 @@ final class Arithmetic {
     private static OperandException unsuitable(String symbol, Value value, int operand, String wanted) {
         String found = value instanceof Nothing
                 ? "null"
-                : ValuePrinter.kind(value) + (value instanceof Value.Text ? " that does not read as " + wanted : "");
+                : ValuePrinter.kind(value) + (value instanceof Value.Text ? " that cannot be converted to " + wanted : "");
         return OperandException.at(
                 operand,
                 "Invalid operand",
-                "The operator " + symbol + " needs " + wanted + ", and this is " + found + ".");
+                "The " + symbol + " operator requires " + wanted + ", but the operand is " + found + ".");
     }
 }

@@ -21,21 +21,24 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 
-/** Function calls. Those that look at more than the values of their arguments are made elsewhere. */
+/**
+ * Evaluates function calls. Functions that need more than the values of their arguments, such as {@code try}, are
+ * delegated to dedicated classes.
+ */
 final class CallEvaluator {
 
     private static final String BUILT_IN = "core::";
 
     private static final String CHANGES =
-            "Its result would be another one each time, so that no two plans were the same.";
+            "It returns a different result on every call, so no two plans would be the same.";
 
-    /** Functions that users of Terraform know and that are left out on purpose, with what to do instead. */
+    /** Terraform functions that skep deliberately does not support, each with a suggested alternative. */
     private static final Map<String, String> LEFT_OUT = Map.of(
-            "timestamp", CHANGES + " Use plantimestamp(), which a saved plan keeps.",
-            "uuid", CHANGES + " Use uuidv5(\"dns\", name) for an id that belongs to a name.",
-            "bcrypt", CHANGES + " Give the finished hash as a sensitive variable.",
-            "rsadecrypt", "Give what is decrypted as a sensitive variable.",
-            "ephemeralasnull", "There are no ephemeral values: secrets are never stored anyway.");
+            "timestamp", CHANGES + " Use plantimestamp(), whose result is stored in a saved plan.",
+            "uuid", CHANGES + " Use uuidv5(\"dns\", name) to derive an ID from a name.",
+            "bcrypt", CHANGES + " Pass the precomputed hash as a sensitive variable.",
+            "rsadecrypt", "Pass the decrypted value as a sensitive variable.",
+            "ephemeralasnull", "skep has no ephemeral values, because it never stores sensitive values.");
 
     private final Evaluator evaluator;
     private final StrictEvaluation strictly;
@@ -66,14 +69,14 @@ final class CallEvaluator {
         return own == null ? ordinary(call, name, scope) : own.apply(call, scope);
     }
 
-    /** All names that can be called. */
+    /** Returns the names of all callable functions. */
     SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>(evaluator.functions().names());
         names.addAll(special.keySet());
         return names;
     }
 
-    /** The name of a function without the prefix that means the language's own. */
+    /** Returns the name of the called function without the {@code core::} prefix. */
     static String name(FunctionCall call) {
         return call.name().startsWith(BUILT_IN) ? call.name().substring(BUILT_IN.length()) : call.name();
     }
@@ -124,7 +127,7 @@ final class CallEvaluator {
         return Conversions.toList(last)
                 .orElseThrow(() -> EvaluationFailures.of(
                         "Invalid expanding argument",
-                        "Before ... there must be a list or set, and this is " + ValuePrinter.kind(last) + ".",
+                        "The argument before \"...\" must be a list or set, but it is " + ValuePrinter.kind(last) + ".",
                         place.range(),
                         place,
                         scope));
@@ -137,7 +140,7 @@ final class CallEvaluator {
                 "Call to unknown function",
                 leftOut == null
                         ? "There is no function named \"" + name + "\"."
-                        : "The function \"" + name + "\" is left out on purpose. " + leftOut,
+                        : "The function \"" + name + "\" is intentionally not supported. " + leftOut,
                 call.nameRange());
         return new EvaluationFailure(List.of(
                 leftOut != null
@@ -145,14 +148,12 @@ final class CallEvaluator {
                         : NameSuggester.hint(name, names()).map(diagnostic::withHint).orElse(diagnostic)));
     }
 
-    /** Refuses a call with another number of arguments. */
+    /** Rejects a call that has a different number of arguments or that expands its last argument. */
     static void count(FunctionCall call, int wanted) {
         if (call.arguments().size() != wanted || call.expandFinal()) {
             throw EvaluationFailures.plain(
                     "Wrong number of function arguments",
-                    "The function \"" + call.name() + "\" takes "
-                            + (wanted == 1 ? "one argument" : wanted + " arguments") + ", and here are "
-                            + call.arguments().size() + (call.expandFinal() ? ", expanded." : "."),
+                    "The function \"" + call.name() + "\" takes " + (wanted == 1 ? "1 argument" : wanted + " arguments") + ", but the call has " + call.arguments().size() + (call.expandFinal() ? " and expands the last one with \"...\"." : "."),
                     call.range());
         }
     }

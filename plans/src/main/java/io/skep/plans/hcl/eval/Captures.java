@@ -19,9 +19,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Makes the source of a value: the text of its expression and the values it takes from its scope, cut down to the
- * members the text names. Calls of functions that read files are captured by their result, under the text of the call,
- * so that a saved plan needs no other file. What is handed to {@code sensitive} is captured as a secret.
+ * Builds the {@link Source} of a value: the text of its expression and the values it reads from its scope, reduced to
+ * the members that the text refers to.
+ *
+ * <p>The result of a call that reads a file is captured under the text of the call, so that a saved plan does not
+ * depend on other files. Values passed to {@code sensitive} are captured as secrets.
  */
 final class Captures {
 
@@ -42,7 +44,10 @@ final class Captures {
         return new Source(ExpressionPrinter.of(node), captures.captured.entries());
     }
 
-    /** The result of a call is kept under its text, unless it is not known or not to be kept: then what it is made of. */
+    /**
+     * Captures the result of a call under its text. If an argument is unknown or sensitive, captures the references in
+     * the arguments instead.
+     */
     private void capture(FunctionCall call) {
         try {
             boolean open = call.arguments().stream()
@@ -54,7 +59,8 @@ final class Captures {
                 call.arguments().forEach(argument -> ReferenceFinder.in(argument).forEach(this::capture));
             }
         } catch (EvaluationFailure _) {
-            // Left out: a call that fails was tried, or stands in a branch that is not taken, and is so again later.
+            // Nothing to capture: the call is inside try or can, or in a branch that is not taken, and will be again on
+            // reevaluation.
         }
     }
 
@@ -65,7 +71,7 @@ final class Captures {
             if (!reference.tried()) {
                 throw failure;
             }
-            // Left out, so that the same attempt fails in the same way when the value is computed again.
+            // Capture nothing, so that the try or can call fails in the same way on reevaluation.
         }
     }
 
@@ -82,7 +88,10 @@ final class Captures {
         }
     }
 
-    /** The keys from the name to the part that is used; of computed keys those that are known here. */
+    /**
+     * Returns the keys that lead from the root name to the referenced part, up to the first computed key that is not a
+     * known primitive.
+     */
     private List<String> path(Reference reference) {
         List<String> keys = new ArrayList<>();
         for (ReferenceFinder.Step step : reference.path()) {
@@ -114,7 +123,7 @@ final class Captures {
         }
     }
 
-    /** The source of a local value that is to be secret: nothing in it may be captured in clear. */
+    /** Returns the source of a local value that becomes sensitive. Nothing in it may be captured in plain text. */
     private Source hiddenSource(Root.Definition definition) {
         Captures inner = new Captures(evaluator, definition.scope());
         for (Reference reference : ReferenceFinder.in(definition.expression())) {
@@ -133,7 +142,7 @@ final class Captures {
         }
     }
 
-    /** Captured values under names; a whole value wins over parts of it. */
+    /** A tree of captured values by name. A whole value takes precedence over captured parts of it. */
     private static final class Branch {
         private final Map<String, Value> leaves = new TreeMap<>();
         private final Map<String, Branch> branches = new TreeMap<>();

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Lists and objects written out, for-expressions and splats. Elements that are not known yet stay elements. */
+/**
+ * Evaluates list and object constructors, for expressions and splats. An unknown element does not make the whole
+ * collection unknown.
+ */
 final class CollectionEvaluator {
 
     private final Evaluator evaluator;
@@ -140,7 +143,7 @@ final class CollectionEvaluator {
         return value;
     }
 
-    /** A condition that is known; of a secret one the wrapped truth. */
+    /** Evaluates the condition of a for expression, which must be known. A sensitive result stays wrapped. */
     private Value condition(@Nullable Expression condition, Scope scope) {
         if (condition == null) {
             return new Value.Bool(true);
@@ -149,8 +152,7 @@ final class CollectionEvaluator {
         if (OpaqueValues.hasLater(value)) {
             throw EvaluationFailures.of(
                     "Condition known only after apply",
-                    "Which elements there are must be known before anything is made, and this condition waits for "
-                            + UnknownDescription.text(value) + ".",
+                    "The elements of a collection must be known at plan time, but this condition depends on " + UnknownDescription.text(value) + ".",
                     condition.range(),
                     condition,
                     scope);

@@ -5,15 +5,15 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 
 /**
- * What one expression may cost, together with the values it refers to that were not computed before: steps of evaluation,
- * and the size of what they make. Time and memory are bounded by it, whatever a file says; no clock is asked.
+ * Limits the cost of one expression, including referenced values that were not evaluated before. The cost counts
+ * evaluation steps and the size of the values created. This bounds time and memory for any input without using a clock.
  */
 final class EvaluationBudget {
 
-    /** Some seconds of work. */
+    /** Amounts to a few seconds of work. */
     private static final long MOST_STEPS = 10_000_000;
 
-    /** The most parts a list or object may have, those of its parts included. */
+    /** The maximum number of elements in a list or object, including nested elements. */
     private static final int MOST_PARTS = 1_000_000;
 
     private static final int LETTERS_PER_STEP = 8;
@@ -24,12 +24,12 @@ final class EvaluationBudget {
         left = MOST_STEPS;
     }
 
-    /** Takes one step. */
+    /** Charges one evaluation step. */
     void step(SourceRange place) {
         spend(1, place);
     }
 
-    /** Takes the steps that a new value stands for. */
+    /** Charges for a newly created value in proportion to its size. */
     void made(Value value, SourceRange place) {
         switch (value) {
             case Value.Text(String text) -> spend(text.length() / LETTERS_PER_STEP, place);
@@ -38,7 +38,7 @@ final class EvaluationBudget {
                 if (parts > MOST_PARTS) {
                     throw EvaluationFailures.plain(
                             "Collection too large",
-                            "A list or object may have up to " + MOST_PARTS + " parts, those of its parts included.",
+                            "A list or object can have at most " + MOST_PARTS + " elements, including nested elements.",
                             place);
                 }
                 spend(parts, place);
@@ -54,12 +54,12 @@ final class EvaluationBudget {
         if (left < 0) {
             throw EvaluationFailures.plain(
                     "Expression too costly",
-                    "Computing this, with what it refers to, takes more than " + MOST_STEPS + " steps.",
+                    "Evaluating this expression and the values it refers to takes more than " + MOST_STEPS + " steps.",
                     place);
         }
     }
 
-    /** How many parts a value has, given up above the limit. */
+    /** Counts a value and its nested elements, stopping once the count exceeds the limit. */
     private static int parts(Value value, int limit) {
         int parts = 1;
         Iterable<Value> inner = switch (value) {

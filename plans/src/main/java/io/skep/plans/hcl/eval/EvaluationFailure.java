@@ -4,8 +4,8 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.util.List;
 
 /**
- * An expression has no value. Holds what is to be told to the user; empty where that was already reported elsewhere,
- * for instance by the local value the expression refers to.
+ * Thrown when an expression cannot be evaluated. Carries the diagnostics for the user. They are empty if the error was
+ * already reported elsewhere, for example for a local value that the expression refers to.
  */
 public final class EvaluationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public final class EvaluationFailure extends RuntimeException {
         this.diagnostics = List.copyOf(diagnostics);
     }
 
-    /** A failure that was already reported. */
+    /** Creates a failure without diagnostics, for an error that was already reported. */
     public static EvaluationFailure reported() {
         return new EvaluationFailure(List.of());
     }

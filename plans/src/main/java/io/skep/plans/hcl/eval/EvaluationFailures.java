@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes evaluation failures, with the values of the references in the expression that failed. */
+/** Creates evaluation failures, optionally annotated with the values that the failed expression refers to. */
 final class EvaluationFailures {
 
     private static final int MOST_VALUES = 6;
@@ -26,7 +26,7 @@ final class EvaluationFailures {
         return new EvaluationFailure(List.of(Diagnostic.error(summary, detail, subject)));
     }
 
-    /** A failure of an expression, with the values it took from the scope. */
+    /** Creates a failure that shows the values the expression read from the scope. */
     static EvaluationFailure of(String summary, String detail, SourceRange subject, Expression node, Scope scope) {
         return new EvaluationFailure(
                 List.of(Diagnostic.error(summary, detail, subject).withValues(shown(node, scope))));
@@ -36,7 +36,7 @@ final class EvaluationFailures {
         return new EvaluationFailure(List.of(diagnostic.withValues(shown(node, scope))));
     }
 
-    /** All that several failures have to tell. */
+    /** Combines the diagnostics of several failures into one failure. */
     static EvaluationFailure together(List<EvaluationFailure> failures) {
         return new EvaluationFailure(failures.stream()
                 .flatMap(failure -> failure.diagnostics().stream())
@@ -72,7 +72,7 @@ final class EvaluationFailures {
                 case null -> Optional.empty();
             };
         } catch (EvaluationFailure _) {
-            // A reference that has no value itself is what the failure is about, or was reported where it is defined.
+            // A reference that fails is either the subject of this failure or was reported where it is defined.
             return Optional.empty();
         }
     }

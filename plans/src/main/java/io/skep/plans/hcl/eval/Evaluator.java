@@ -34,11 +34,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Gives expressions their values. Used by one thread; the lazily computed members of a scope use the same evaluator, so
- * that the depth of everything under way is counted together.
+ * Evaluates expressions. Not thread-safe. Lazily computed scope members use the same evaluator, so the depth limit
+ * covers all evaluations in progress.
  *
- * <p>What depends on a value that is not known yet becomes a {@link Value.Later}, what depends on a secret a
- * {@link Value.Secret}; parts of lists and objects stay known one by one. See {@link StrictEvaluation}.
+ * <p>A result that depends on an unknown value is a {@link Value.Later}, and one that depends on a sensitive value is a
+ * {@link Value.Secret}. Elements of lists and objects are tracked individually. See {@link StrictEvaluation}.
  */
 public final class Evaluator {
 
@@ -63,17 +63,20 @@ public final class Evaluator {
         this.calls = new CallEvaluator(this, strictly, again);
     }
 
-    /** An evaluator that computes values again from their sources: what was refused when they were made is not looked at. */
+    /**
+     * Creates an evaluator that recomputes values from their sources. It skips the checks that were made when the
+     * values were first computed.
+     */
     public static Evaluator again(Functions functions) {
         return new Evaluator(functions, true);
     }
 
-    /** The names of all functions. */
+    /** Returns the names of all functions. */
     public SortedSet<String> functionNames() {
         return calls.names();
     }
 
-    /** The value of an expression; empty where it has none, and what is wrong is then added to the diagnostics. */
+    /** Evaluates an expression. On failure, adds the errors to the diagnostics and returns empty. */
     public Optional<Value> evaluate(Expression expression, Scope scope, Diagnostics diagnostics) {
         try {
             return Optional.of(value(expression, scope));
@@ -83,12 +86,16 @@ public final class Evaluator {
         }
     }
 
-    /** The value of an expression; fails with {@link EvaluationFailure} where it has none. */
+    /**
+     * Evaluates an expression.
+     *
+     * @throws EvaluationFailure if the expression cannot be evaluated
+     */
     public Value value(Expression expression, Scope scope) {
         if (depth >= DEEPEST) {
             throw EvaluationFailures.plain(
                     "Expression too deep",
-                    "Expressions, together with the values they refer to, may be nested " + DEEPEST + " levels deep.",
+                    "An expression and the values it refers to can be nested at most " + DEEPEST + " levels deep.",
                     expression.range());
         }
         if (depth == 0) {
@@ -122,7 +129,7 @@ public final class Evaluator {
         }
     }
 
-    /** The values of the first references in an expression, for people: secrets are not told. */
+    /** Returns the values of the first few references in an expression for display, with sensitive values redacted. */
     public static List<DiagnosticValue> shown(Expression expression, Scope scope) {
         return EvaluationFailures.shown(expression, scope);
     }
@@ -153,13 +160,13 @@ public final class Evaluator {
         if (!Conversions.fits(number)) {
             throw EvaluationFailures.plain(
                     "Number too large",
-                    "Numbers may have up to " + Conversions.LARGEST_NUMBER + " digits.",
+                    "A number can have at most " + Conversions.LARGEST_NUMBER + " digits.",
                     decimal.range());
         }
         return number;
     }
 
-    /** Strings are kept in Unicode's composed form, so that what looks the same is the same. */
+    /** Normalizes a string to Unicode NFC, so that strings that look the same compare equal. */
     static String normal(String text) {
         boolean plain = text.chars().allMatch(letter -> letter < 0x80);
         return plain ? text : Normalizer.normalize(text, Normalizer.Form.NFC);

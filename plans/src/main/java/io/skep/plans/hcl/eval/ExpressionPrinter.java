@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an expression as text on one line that reads back to the same expression, whether it came from HCL, YAML or
- * JSON. The element at hand of a splat that is not part of the text is written {@link #SPLAT_ITEM}.
+ * Prints an expression as one line of text that parses back to the same expression, whether it came from HCL, YAML or
+ * JSON. The current element of a splat that is outside the printed expression is printed as {@link #SPLAT_ITEM}.
  */
 public final class ExpressionPrinter {
 
-    /** The name that stands for the element at hand of a splat. */
+    /** The name that stands for the current element of a splat. */
     public static final String SPLAT_ITEM = "splat_item";
 
     private final String item;
@@ -41,7 +41,7 @@ public final class ExpressionPrinter {
         this.item = item;
     }
 
-    /** The text of an expression. */
+    /** Returns the text of an expression. */
     public static String of(Expression expression) {
         return new ExpressionPrinter(SPLAT_ITEM).text(expression);
     }

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The functions {@code environment} and {@code program}: secrets that stand nowhere in the topology. */
+/** Implements the functions {@code environment} and {@code program}, which read secrets from outside the topology. */
 final class ExternalCalls {
 
     private final Evaluator evaluator;
@@ -32,7 +32,7 @@ final class ExternalCalls {
         if (call.arguments().isEmpty() || call.expandFinal()) {
             throw EvaluationFailures.plain(
                     "Wrong number of function arguments",
-                    "The function \"program\" takes the program and its words, each as one argument.",
+                    "The function \"program\" takes a program and its arguments, each as a separate function argument.",
                     call.range());
         }
         return asked(call, scope, outside()::program);
@@ -49,8 +49,8 @@ final class ExternalCalls {
             Value value = evaluator.value(argument, scope);
             if (OpaqueValues.hasSecret(value)) {
                 throw EvaluationFailures.plain(
-                        "Secret among words",
-                        "What is asked for must not be a secret itself: everybody on a machine sees the words of its programs.",
+                        "Sensitive argument not allowed",
+                        "This argument must not be sensitive, because every user of a machine can see the arguments of its processes.",
                         argument.range());
             }
             values.add(value);
@@ -61,7 +61,7 @@ final class ExternalCalls {
         } else if (words.size() < values.size()) {
             throw EvaluationFailures.plain(
                     "Invalid function argument",
-                    "The function \"" + call.name() + "\" takes text, and here is something else.",
+                    "The function \"" + call.name() + "\" takes only strings, but an argument has another type.",
                     call.range());
         }
         Value told = strictly.apply(

@@ -17,14 +17,18 @@ import io.skep.plans.text.value.Value.Unique;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
 
-/** Elements of known collections by their key. */
+/** Looks up elements of known collections by index or key. */
 final class Indexing {
 
     private static final String INVALID = "Invalid index";
 
     private Indexing() {}
 
-    /** The element of a collection; fails with {@link OperandException} about operand 0, the collection, or 1, the key. */
+    /**
+     * Returns the element of a collection.
+     *
+     * @throws OperandException about operand 0 (the collection) or operand 1 (the key)
+     */
     static Value element(Value collection, Value key) {
         return switch (collection) {
             case Items(List<Value> items) -> item(items, key);
@@ -33,7 +37,7 @@ final class Indexing {
                 throw OperandException.at(
                         0,
                         INVALID,
-                        "The elements of a set have no index. Use tolist(...) to give them an order first.");
+                        "The elements of a set have no index. Convert the set with tolist(...) first.");
             case Nothing _ -> throw OperandException.at(0, INVALID, "This value is null, so it has no elements.");
             case Text _, Numeric _, Bool _, Later _, Secret _, Masked _ ->
                 throw OperandException.at(
@@ -48,10 +52,8 @@ final class Indexing {
             case Items _, Unique _ ->
                 OperandException.of(
                                 summary,
-                                "This value is " + ValuePrinter.kind(value)
-                                        + ", which has no attributes; its elements may.")
-                        .withHint("For that attribute of every element write [*]." + name
-                                + ", for that of one element write [0]." + name + ".");
+                                "This value is " + ValuePrinter.kind(value) + ", which has no attributes.")
+                        .withHint("Write [*]." + name + " to read the attribute of every element, or [0]." + name + " to read it from one.");
             case Text _, Numeric _, Bool _, Entries _, Later _, Secret _, Masked _ ->
                 OperandException.of(summary, "This value is " + ValuePrinter.kind(value) + ", which has no attributes.");
         };
@@ -60,9 +62,9 @@ final class Indexing {
     private static Value item(List<Value> items, Value key) {
         Numeric number = Conversions.toNumber(key)
                 .orElseThrow(() -> OperandException.at(
-                        1, INVALID, "A list is indexed by a number, and this is " + ValuePrinter.kind(key) + "."));
+                        1, INVALID, "A list index must be a number, but it is " + ValuePrinter.kind(key) + "."));
         if (number.whole().isEmpty() && number.number().scale() > 0) {
-            throw OperandException.at(1, INVALID, "A list is indexed by a whole number, and this has a fraction.");
+            throw OperandException.at(1, INVALID, "A list index must be a whole number, but it has a fractional part.");
         }
         long index = number.whole().orElse(-1);
         if (index < 0 || index >= items.size()) {
@@ -72,18 +74,18 @@ final class Indexing {
     }
 
     private static String outside(Numeric number, int size) {
-        String index = "There is no element " + number.plain() + ": ";
+        String index = "Index " + number.plain() + " is out of range: ";
         return switch (size) {
             case 0 -> index + "the list is empty.";
-            case 1 -> index + "the list has one element, 0.";
-            default -> index + "the list has the elements 0 to " + (size - 1) + ".";
+            case 1 -> index + "the only valid index is 0.";
+            default -> index + "valid indexes are 0 to " + (size - 1) + ".";
         };
     }
 
     private static Value entry(Entries entries, Value key) {
         String name = Conversions.toText(key)
                 .orElseThrow(() -> OperandException.at(
-                        1, INVALID, "An object is indexed by a string, and this is " + ValuePrinter.kind(key) + "."))
+                        1, INVALID, "An object key must be a string, but it is " + ValuePrinter.kind(key) + "."))
                 .text();
         if (!entries.entries().containsKey(name)) {
             throw OperandException.at(1, INVALID, "This object has no element " + ValuePrinter.quoted(name) + ".")

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One turn of a loop: the key and value at hand. */
+/** One iteration of a loop: the current key and value. */
 record Iteration(Value key, Value value) {
 
     /**
-     * The turns over a collection that is known, or secret with known content. Of a secret collection the values are
-     * secrets one by one.
+     * Returns the iterations over a known collection, which may be sensitive. Each value of a sensitive collection is
+     * wrapped in its own secret.
      */
     static List<Iteration> over(Evaluator evaluator, Value collection, Expression expression, Scope scope) {
         if (collection instanceof Secret(Value inner, Source _)) {
@@ -36,7 +36,7 @@ record Iteration(Value key, Value value) {
         return plain(collection, expression, scope);
     }
 
-    /** The scope inside the loop. */
+    /** Returns the scope of the loop body. */
     Scope scope(Scope outer, @Nullable String keyName, String valueName) {
         TreeMap<String, Value> names = new TreeMap<>();
         if (keyName != null) {
@@ -46,7 +46,10 @@ record Iteration(Value key, Value value) {
         return outer.withValues(names);
     }
 
-    /** Neither key nor value may be read from the sources of the two: they go by position. */
+    /**
+     * Wraps this iteration in secrets. Their sources refer to the element by position, so they reveal neither key nor
+     * value.
+     */
     private Iteration hidden(Value collection, int index, Source source) {
         Entries captured = source.captured();
         String text = source.expression();
@@ -70,14 +73,14 @@ record Iteration(Value key, Value value) {
             case Nothing _ ->
                 throw EvaluationFailures.of(
                         "Iteration over null",
-                        "A null value has no elements to go through.",
+                        "Cannot iterate over a null value.",
                         expression.range(),
                         expression,
                         scope);
             case Text _, Value.Numeric _, Value.Bool _, Value.Later _, Secret _, Value.Masked _ ->
                 throw EvaluationFailures.of(
-                        "Iteration over a single value",
-                        "This is " + ValuePrinter.kind(collection) + "; only lists, sets and objects can be gone through.",
+                        "Iteration over a non-iterable value",
+                        "Only lists, sets and objects can be iterated over, but this value is " + ValuePrinter.kind(collection) + ".",
                         expression.range(),
                         expression,
                         scope);

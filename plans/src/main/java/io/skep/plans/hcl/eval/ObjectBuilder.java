@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Gathers the keys and values of an object while its expression is evaluated. */
+/** Collects the keys and values of an object while its expression is evaluated. */
 final class ObjectBuilder {
 
-    /** What becomes of a key that comes twice. */
+    /** How a duplicate key is handled. */
     enum Twice {
         LAST_COUNTS,
         REFUSED,
@@ -48,11 +48,11 @@ final class ObjectBuilder {
         String name = name(key, place, scope);
         if (twice != Twice.LAST_COUNTS && !grouping && entries.containsKey(name)) {
             String remedy = twice == Twice.REFUSED
-                    ? "Each key may stand only once in a mapping."
-                    : "Write ... after the value to gather the values of one key in a list.";
+                    ? "Each key can appear only once in a mapping."
+                    : "Write \"...\" after the value to group the values of each key in a list.";
             throw EvaluationFailures.of(
                     "Duplicate object key",
-                    "Two elements give the key " + ValuePrinter.brief(key) + ". " + remedy,
+                    "Two elements produce the key " + ValuePrinter.brief(key) + ". " + remedy,
                     place.range(),
                     place,
                     scope);
@@ -60,7 +60,7 @@ final class ObjectBuilder {
         entries.put(name, value);
     }
 
-    /** The list of all values of a key so far, this one included. */
+    /** Adds a value to the group of its key and returns the group as a list. */
     Value grouped(Value key, Value value, Map<String, List<Value>> groups) {
         grouping = true;
         String name = Conversions.toText(OpaqueValues.revealed(key)).map(Text::text).orElse("");
@@ -73,7 +73,7 @@ final class ObjectBuilder {
         return new Entries(entries);
     }
 
-    /** Keys and values in the order they came. */
+    /** Returns all keys and values in the order they were added. */
     List<Value> seen() {
         return seen;
     }
@@ -92,7 +92,7 @@ final class ObjectBuilder {
         return Conversions.toText(known)
                 .orElseThrow(() -> EvaluationFailures.of(
                         "Invalid object key",
-                        "The key of an object must be a string, and this is " + found + ".",
+                        "An object key must be a string, but it is " + found + ".",
                         place.range(),
                         place,
                         scope))

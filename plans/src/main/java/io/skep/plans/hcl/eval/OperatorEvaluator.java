@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Operators and conditionals. */
+/** Evaluates unary, binary and conditional expressions. */
 final class OperatorEvaluator {
 
     private final Evaluator evaluator;
@@ -115,7 +115,10 @@ final class OperatorEvaluator {
                 : strictly.secret(choice, scope, result);
     }
 
-    /** The taken branch as it becomes beside the other; an other branch that has no value has no say. */
+    /**
+     * Converts the selected result to the type it has in common with the other branch. If the other branch fails to
+     * evaluate, returns the result unchanged.
+     */
     private Value unified(Conditional choice, Scope scope, Value taken, boolean truth) {
         Value other;
         try {
@@ -123,7 +126,8 @@ final class OperatorEvaluator {
         } catch (EvaluationFailure _) {
             return taken;
         }
-        // Lists and tuples are one type here, so only the syntax shows a tuple, which becomes a set beside a set.
+        // Lists and tuples share one value type, so only the syntax identifies a tuple. A tuple unified with a set
+        // becomes a set.
         Expression branch = truth ? choice.whenTrue() : choice.whenFalse();
         if (other instanceof Value.Unique
                 && (branch instanceof TupleConstructor || branch instanceof ForTuple)
@@ -137,14 +141,13 @@ final class OperatorEvaluator {
         Optional<Value> unified = Unification.beside(taken, other);
         return unified.orElseThrow(() -> EvaluationFailures.of(
                 "Inconsistent conditional result types",
-                "The two results must have one type, but one is " + ValuePrinter.kind(taken) + " and the other is "
-                        + ValuePrinter.kind(other) + ".",
+                "The two results must have the same type, but one is " + ValuePrinter.kind(taken) + " and the other is " + ValuePrinter.kind(other) + ".",
                 choice.range(),
                 choice,
                 scope));
     }
 
-    /** The truth of a known, revealed condition. */
+    /** Converts a known, unwrapped condition to a boolean. */
     static boolean truth(Value value, Expression expression, Scope scope) {
         try {
             return truth(value);
@@ -155,12 +158,12 @@ final class OperatorEvaluator {
 
     private static boolean truth(Value value) {
         if (value instanceof Nothing) {
-            throw OperandException.of("Invalid condition", "A condition must be true or false, and this is null.");
+            throw OperandException.of("Invalid condition", "A condition must be true or false, but it is null.");
         }
         return Conversions.toBool(value)
                 .orElseThrow(() -> OperandException.of(
                         "Invalid condition",
-                        "A condition must be true or false, and this is " + ValuePrinter.kind(value) + "."))
+                        "A condition must be true or false, but it is " + ValuePrinter.kind(value) + "."))
                 .truth();
     }
 }

@@ -21,20 +21,20 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the names an expression takes from the scope around it, without evaluating anything. */
+/** Finds the names that an expression reads from its enclosing scope, without evaluating anything. */
 public final class ReferenceFinder {
 
     /**
      * One use of a name.
      *
-     * @param path what follows the name, up to the first key that is computed from names bound inside the expression
-     * @param hidden whether it stands inside a call of {@code sensitive}
-     * @param tried whether it stands inside a call of {@code try} or {@code can}, where it may come to nothing
-     * @param node the expression of the name and {@link #names}
+     * @param path the steps after the name, up to the first key that is computed from names bound inside the expression
+     * @param hidden whether the reference is inside a call of {@code sensitive}
+     * @param tried whether the reference is inside a call of {@code try} or {@code can}, where it may fail
+     * @param node the expression that consists of the name and {@link #names}
      */
     public record Reference(String root, List<Step> path, boolean hidden, boolean tried, Expression node) {
 
-        /** The attributes and literal keys that follow the name, up to the first that is computed. */
+        /** Returns the attributes and literal keys that follow the name, up to the first computed key. */
         public List<String> names() {
             List<String> names = new ArrayList<>(path.size());
             while (names.size() < path.size() && path.get(names.size()) instanceof Step.Name(String name)) {
@@ -44,12 +44,12 @@ public final class ReferenceFinder {
         }
     }
 
-    /** One step from a value to a part of it. */
+    /** One step of a traversal into a value. */
     public sealed interface Step {
-        /** An attribute, or a key written out. */
+        /** An attribute name or a literal key. */
         record Name(String name) implements Step {}
 
-        /** A key that is computed. */
+        /** A computed key. */
         record Key(Expression expression) implements Step {}
     }
 
@@ -60,7 +60,7 @@ public final class ReferenceFinder {
 
     private ReferenceFinder() {}
 
-    /** The uses of names in an expression, in the order written. */
+    /** Returns the references in an expression in source order. */
     public static List<Reference> in(Expression expression) {
         return walked(expression).references;
     }
@@ -75,7 +75,10 @@ public final class ReferenceFinder {
         return references;
     }
 
-    /** The calls, outside {@code sensitive}, of functions that read files and use no name bound inside the expression. */
+    /**
+     * Returns the calls of file-reading functions that are outside {@code sensitive} and use no name bound inside the
+     * expression.
+     */
     List<FunctionCall> readingCalls() {
         return readingCalls;
     }

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The functions {@code sensitive}, {@code nonsensitive} and {@code issensitive}. A topology's text is kept in every plan,
- * and so are its variables but the sensitive ones: what comes from there alone cannot be made a secret, and is refused.
+ * Implements the functions {@code sensitive}, {@code nonsensitive} and {@code issensitive}. Every plan stores the text
+ * of the topology and its non-sensitive variables, so a value derived only from those cannot be kept secret and {@code
+ * sensitive} rejects it.
  */
 final class SensitiveCalls {
 
@@ -25,7 +26,9 @@ final class SensitiveCalls {
     private final boolean again;
 
     /**
-     * @param again values are computed again from their sources, which were checked when they were made
+     * Creates the functions for an evaluator.
+     *
+     * @param again whether values are being recomputed from sources that were checked when they were created
      */
     SensitiveCalls(Evaluator evaluator, StrictEvaluation strictly, boolean again) {
         this.evaluator = evaluator;
@@ -46,11 +49,10 @@ final class SensitiveCalls {
         if (!again && !OpaqueValues.hasSecret(value) && written(hidden, scope, seen)) {
             throw new EvaluationFailure(List.of(Diagnostic.error(
                             "Secret in the topology",
-                            "What is to be sensitive here stands in the topology's files, or in a variable that is not"
-                                    + " sensitive. Plans keep both, so it would be no secret.",
+                            "This value comes from the topology's files or from a variable that is not sensitive." + " Plans store both in plain text, so the value would not stay secret.",
                             call.nameRange())
                     .withHint(
-                            "Give it as a variable with sensitive = true, or read it with sensitive(file(\"...\")).")));
+                            "Pass it as a variable with sensitive = true, or read it with sensitive(file(\"...\")).")));
         }
         return strictly.secret(call, scope, value);
     }
@@ -70,7 +72,7 @@ final class SensitiveCalls {
         return evaluator.value(call.arguments().getFirst(), scope);
     }
 
-    /** Whether all that an expression is made of stands where a plan keeps it in clear. */
+    /** Returns whether a plan stores all inputs of the expression in plain text. */
     private static boolean written(Expression expression, Scope scope, Set<Expression> seen) {
         if (!seen.add(expression)) {
             return true;

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs operations that need to look into their operands. Where an operand is not known yet the result is a
- * {@link Later} of the whole expression; where one is secret the result is a {@link Secret}. Where both happen it is a
- * Later: it gives a secret when it is computed, because the secret is among the values it captured.
+ * Runs operations that need the content of their operands. If an operand is unknown, the result is a {@link Later} for
+ * the whole expression. If an operand is sensitive, the result is a {@link Secret}. If both apply, the result is a
+ * {@code Later} that yields a secret once it is computed, because the secret is among its captured values.
  */
 final class StrictEvaluation {
 
@@ -25,18 +25,18 @@ final class StrictEvaluation {
         this.evaluator = evaluator;
     }
 
-    /** How far an operation looks into its operands. */
+    /** How deeply an operation inspects its operands. */
     enum Look {
-        /** At the operand itself; its elements are handed on as they are. */
+        /** Only the operand itself; its elements are passed through unchanged. */
         TOP,
-        /** At the elements of the elements, too. */
+        /** The operand and all of its nested elements. */
         DEEP
     }
 
     /**
-     * The result of an operation on operands.
+     * Applies an operation to its operands.
      *
-     * @param parts the expressions of the operands, to underline the one a {@link OperandException} is about
+     * @param parts the operand expressions, used to underline the one that an {@link OperandException} refers to
      */
     Value apply(
             Expression node,
@@ -58,12 +58,12 @@ final class StrictEvaluation {
         return secret(node, scope, hidingly(node, () -> run(node, parts, scope, revealed, operation)));
     }
 
-    /** A value that waits for what the operands wait for. */
+    /** Returns an unknown value that depends on the same outputs as the operands. */
     Later later(Expression node, Scope scope, List<Value> operands) {
         return new Later(Captures.source(evaluator, node, scope), OpaqueValues.origins(operands));
     }
 
-    /** A secret of an expression; the value must not hold anything that is not known yet. */
+    /** Wraps the value of an expression in a secret. The value must not contain unknown parts. */
     Secret secret(Expression node, Scope scope, Value inner) {
         return new Secret(OpaqueValues.revealed(inner), Captures.source(evaluator, node, scope));
     }
@@ -87,7 +87,10 @@ final class StrictEvaluation {
         }
     }
 
-    /** What an operation on secrets has to say may quote them, so only its summary and place are kept. */
+    /**
+     * Runs an operation on sensitive values. The detail and hint of a diagnostic could quote those values, so they are
+     * replaced with a generic message.
+     */
     static Value hidingly(Expression node, Supplier<Value> operation) {
         try {
             return operation.get();
@@ -95,7 +98,7 @@ final class StrictEvaluation {
             throw new EvaluationFailure(failure.diagnostics().stream()
                     .map(told -> Diagnostic.error(
                                     told.summary(),
-                                    "This failed on a sensitive value, which is not shown.",
+                                    "The details are not shown because the operation involves a sensitive value.",
                                     told.subject().orElse(node.range()))
                             .withValues(told.values()))
                     .toList());

@@ -18,8 +18,8 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
 
 /**
- * The functions {@code templatefile} and {@code templatestring}: a text is read as a template that knows only the names
- * handed over. A template may not use further templates, so that none can use itself.
+ * Implements the functions {@code templatefile} and {@code templatestring}. A template sees only the variables passed
+ * to it. It cannot render further templates, which rules out recursion.
  */
 final class TemplateCalls {
 
@@ -46,7 +46,7 @@ final class TemplateCalls {
         return rendered(call, scope, text, names, path instanceof Secret ? "(sensitive value)" : name);
     }
 
-    /** The call of {@code file} that a call of {@code templatefile} stands for. */
+    /** Returns the {@code file} call that reads the template of a {@code templatefile} call. */
     static FunctionCall reading(FunctionCall call) {
         Expression path = call.arguments().getFirst();
         return new FunctionCall("file", call.nameRange(), List.of(path), false, path.range());
@@ -58,8 +58,7 @@ final class TemplateCalls {
         if (!(template instanceof Variable || template instanceof GetAttribute || template instanceof GetIndex)) {
             throw EvaluationFailures.plain(
                     INVALID,
-                    "The template must be a reference, such as local.greeting. A template that is written out here is"
-                            + " filled in by itself.",
+                    "The template must be a reference, such as local.greeting. A literal template is rendered without" + " this function.",
                     template.range());
         }
         Value text = evaluator.value(template, scope);
@@ -74,7 +73,7 @@ final class TemplateCalls {
         if (inTemplate) {
             throw EvaluationFailures.plain(
                     "Error in function call",
-                    "A template cannot use " + call.name() + "(). Hand its result over under a name instead.",
+                    "A template cannot call " + call.name() + "(). Pass the result in as a template variable instead.",
                     call.range());
         }
         Entries known = names(call, names instanceof Secret ? OpaqueValues.revealed(names) : names);
@@ -99,7 +98,7 @@ final class TemplateCalls {
         if (!(text instanceof Text(String written))) {
             throw EvaluationFailures.plain(
                     INVALID,
-                    "The template must be a string, and this is " + ValuePrinter.kind(text) + ".",
+                    "The template must be a string, but it is " + ValuePrinter.kind(text) + ".",
                     call.arguments().getFirst().range());
         }
         Diagnostics problems = new Diagnostics();
@@ -113,7 +112,7 @@ final class TemplateCalls {
         if (!(names instanceof Entries entries)) {
             throw EvaluationFailures.plain(
                     INVALID,
-                    "The names for the template must be an object, and this is " + ValuePrinter.kind(names) + ".",
+                    "The template variables must be an object, but this argument is " + ValuePrinter.kind(names) + ".",
                     place.range());
         }
         entries.entries().keySet().stream()
@@ -121,7 +120,7 @@ final class TemplateCalls {
                 .findFirst()
                 .ifPresent(name -> {
                     throw EvaluationFailures.plain(
-                            INVALID, ValuePrinter.quoted(name) + " cannot be a name in a template.", place.range());
+                            INVALID, ValuePrinter.quoted(name) + " is not a valid template variable name.", place.range());
                 });
         return entries;
     }

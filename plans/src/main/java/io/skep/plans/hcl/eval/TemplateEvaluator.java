@@ -15,10 +15,10 @@ import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Strings with interpolations and directives. */
+/** Evaluates string templates with interpolations and directives. */
 final class TemplateEvaluator {
 
-    /** An empty part that makes the whole string secret. */
+    /** An empty part that makes the whole string sensitive. */
     private static final Value HIDING = new Value.Secret(new Text(""), new Value.Source("\"\"", Value.Entries.NONE));
 
     private final Evaluator evaluator;
@@ -74,8 +74,8 @@ final class TemplateEvaluator {
             return;
         }
         String detail = content instanceof Nothing
-                ? "This is null, which cannot be part of a string."
-                : "This is " + ValuePrinter.kind(content) + ", which cannot be part of a string.";
+                ? "Cannot interpolate null into a string."
+                : "Cannot interpolate " + ValuePrinter.kind(content) + " into a string.";
         throw EvaluationFailures.of("Invalid template interpolation", detail, expression.range(), expression, scope);
     }
 
@@ -124,7 +124,7 @@ final class TemplateEvaluator {
         return joined.toString();
     }
 
-    /** What a template is made of so far, and what went wrong with other parts of it. */
+    /** The parts of a template that have been evaluated so far, and the failures of the others. */
     private static final class Pieces {
         private final List<Value> values = new ArrayList<>();
         private final List<EvaluationFailure> failures = new ArrayList<>();

@@ -8,7 +8,7 @@ import io.skep.plans.text.value.Value.Bool;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The functions {@code try} and {@code can}, whose arguments may fail. */
+/** Implements the functions {@code try} and {@code can}, whose arguments are allowed to fail. */
 final class TryAndCan {
 
     private final Evaluator evaluator;
@@ -34,7 +34,7 @@ final class TryAndCan {
         if (failures.isEmpty()) {
             throw EvaluationFailures.plain(
                     "Not enough function arguments",
-                    "The function \"try\" needs at least one expression.",
+                    "The function \"try\" requires at least one argument.",
                     call.range());
         }
         throw EvaluationFailures.together(failures);
@@ -46,7 +46,7 @@ final class TryAndCan {
             Value value = evaluator.value(call.arguments().getFirst(), scope);
             return OpaqueValues.hasLater(value) ? strictly.later(call, scope, List.of(value)) : new Bool(true);
         } catch (EvaluationFailure _) {
-            // Whether there is a failure is what is asked.
+            // The can function turns a failure into its result.
             return new Bool(false);
         }
     }

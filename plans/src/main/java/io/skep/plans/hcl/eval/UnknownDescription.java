@@ -5,16 +5,16 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Says in words what a value that is not known yet waits for. */
+/** Describes, for diagnostics, what an unknown value depends on. */
 public final class UnknownDescription {
 
     private UnknownDescription() {}
 
-    /** {@code the output "address" of host.web}; several joined with "and". */
+    /** Returns a phrase such as {@code the output "address" of host.web}. Several outputs are joined with "and". */
     public static String text(Value value) {
         String outputs = OpaqueValues.origins(List.of(value)).stream()
                 .map(origin -> "the output \"" + origin.output() + "\" of " + origin.resource())
                 .collect(Collectors.joining(" and "));
-        return outputs.isEmpty() ? "a sensitive value that was not given" : outputs;
+        return outputs.isEmpty() ? "a sensitive value that was not provided" : outputs;
     }
 }

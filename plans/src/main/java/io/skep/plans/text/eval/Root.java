@@ -5,50 +5,53 @@ import io.skep.plans.text.value.Value;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What the first name of a reference stands for. */
+/** The binding of the first name in a reference. */
 public sealed interface Root {
 
-    /** A name bound to a value: a variable of a for-expression, {@code each}, {@code count}, {@code path}. */
+    /** A name bound to a value, such as a variable of a for expression, {@code each}, {@code count} or {@code path}. */
     record Plain(Value value) implements Root {}
 
     /**
-     * A family of named members, each computed when it is first asked for: {@code var}, {@code local}, {@code host}.
-     * Its methods fail with {@link io.skep.plans.hcl.eval.EvaluationFailure} where a member exists but has no value.
+     * A namespace of lazily computed members, such as {@code var}, {@code local} or {@code host}. Its methods throw
+     * {@link io.skep.plans.hcl.eval.EvaluationFailure} if a member exists but cannot be evaluated.
      */
     non-sealed interface Group extends Root {
 
-        /** The word for one member in messages: {@code variable}. */
+        /** Returns the noun for one member in messages, such as {@code variable}. */
         String noun();
 
-        /** The names of its members. */
+        /** Returns the names of the members. */
         Collection<String> members();
 
         /**
-         * The value of a member; empty where there is no member of that name.
+         * Returns the value of a member, or empty if there is no member with that name.
          *
-         * @param element the key or attribute that will be taken from the value, where that is known
+         * @param element the key or attribute that the caller will read from the value, if known
          */
         Optional<Value> member(String name, Optional<Value> element);
 
-        /** The object of all members. */
+        /** Returns an object that contains all members. */
         Value whole();
 
-        /** Where the value of a member comes from, for members that are defined by an expression alone. */
+        /** Returns the definition of a member that is defined solely by an expression. */
         default Optional<Definition> definition(String name) {
             return Optional.empty();
         }
 
-        /** Whether a plan keeps all members as they are written or given; those of local values go by their definition. */
+        /**
+         * Returns whether a plan stores all members in plain text. Local values are judged by their definitions
+         * instead.
+         */
         default boolean keptInClear() {
             return false;
         }
 
-        /** What to say where there is no member of a name. */
+        /** Returns the error message for a member that does not exist. */
         default String missing(String name) {
             return "There is no " + noun() + " named \"" + name + "\".";
         }
     }
 
-    /** An expression and the scope it is evaluated in. */
+    /** An expression and the scope in which it is evaluated. */
     record Definition(Expression expression, Scope scope) {}
 }

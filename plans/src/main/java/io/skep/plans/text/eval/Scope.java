@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The names an expression may use; immutable. An inner scope hides names of the outer one. */
+/** The names that an expression can refer to. Immutable. An inner scope shadows names of the outer one. */
 public final class Scope {
 
-    /** Without any name. */
+    /** A scope without any names. */
     public static final Scope EMPTY = new Scope(null, Map.of());
 
     private final @Nullable Scope outer;
@@ -22,29 +22,29 @@ public final class Scope {
         this.roots = Map.copyOf(roots);
     }
 
-    /** A scope of just these names. */
+    /** Creates a scope that contains only the given names. */
     public static Scope of(Map<String, ? extends Root> roots) {
         return new Scope(null, roots);
     }
 
-    /** A scope of names bound to values. */
+    /** Creates a scope of names bound to values. */
     public static Scope ofValues(Map<String, ? extends Value> values) {
         return EMPTY.withValues(values);
     }
 
-    /** This scope with more names, which hide those of the same name. */
+    /** Returns an inner scope with additional names, which shadow existing ones. */
     public Scope with(Map<String, ? extends Root> more) {
         return new Scope(this, more);
     }
 
-    /** This scope with more names bound to values. */
+    /** Returns an inner scope with additional names bound to values. */
     public Scope withValues(Map<String, ? extends Value> values) {
         TreeMap<String, Root> plain = new TreeMap<>();
         values.forEach((name, value) -> plain.put(name, new Root.Plain(value)));
         return with(plain);
     }
 
-    /** What a name stands for. */
+    /** Returns the binding of a name. */
     public Optional<Root> find(String name) {
         Root root = roots.get(name);
         if (root != null) {
@@ -53,7 +53,7 @@ public final class Scope {
         return outer == null ? Optional.empty() : outer.find(name);
     }
 
-    /** All names. */
+    /** Returns all visible names. */
     public SortedSet<String> names() {
         SortedSet<String> names = outer == null ? new TreeSet<>() : outer.names();
         names.addAll(roots.keySet());

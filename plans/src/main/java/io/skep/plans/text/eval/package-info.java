@@ -1,6 +1,6 @@
 /**
- * Gives expressions their values: scopes, operators, templates, loops, function calls, and the bookkeeping that lets a
- * value which is not known yet, or is secret, be computed again later from its source. Knows nothing of topologies.
+ * Scopes and the bindings that expressions refer to. The evaluator that uses them is in {@code io.skep.plans.hcl.eval}.
+ * This package is independent of topologies.
  */
 @NullMarked
 package io.skep.plans.text.eval;

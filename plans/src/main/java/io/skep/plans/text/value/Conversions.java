@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The conversions the language makes by itself between strings, numbers and truth values. They are pure and look at
- * the value alone: a {@link Value.Secret} or {@link Value.Later} is not looked into and gives no result.
+ * The implicit conversions between strings, numbers and booleans. They are pure and never unwrap a value: a {@link
+ * Value.Secret} or {@link Value.Later} converts to empty.
  */
 public final class Conversions {
 
-    /** Numbers with more digits or a longer plain form than this are refused everywhere. */
+    /** The maximum precision and scale of a number. Larger numbers are rejected everywhere. */
     public static final int LARGEST_NUMBER = 2_000;
 
     private Conversions() {}
 
-    /** The string a primitive value is written as; empty for all others. */
+    /** Converts a primitive value to a string. Returns empty for any other value. */
     public static Optional<Text> toText(Value value) {
         return switch (value) {
             case Text text -> Optional.of(text);
@@ -34,7 +34,7 @@ public final class Conversions {
         };
     }
 
-    /** The number a value is or spells; empty for all others. */
+    /** Converts a number or a numeric string to a number. Returns empty for any other value. */
     public static Optional<Numeric> toNumber(Value value) {
         return switch (value) {
             case Numeric number -> Optional.of(number);
@@ -50,7 +50,10 @@ public final class Conversions {
         };
     }
 
-    /** The truth value a value is or spells ({@code "true"}, {@code "1"}, {@code "false"}, {@code "0"}); empty for all others. */
+    /**
+     * Converts a boolean, or one of the strings {@code "true"}, {@code "1"}, {@code "false"} and {@code "0"}, to a
+     * boolean. Returns empty for any other value.
+     */
     public static Optional<Bool> toBool(Value value) {
         return switch (value) {
             case Bool truth -> Optional.of(truth);
@@ -68,7 +71,7 @@ public final class Conversions {
         };
     }
 
-    /** The elements of a list or set; empty for all others. */
+    /** Returns the elements of a list or set, or empty for any other value. */
     public static Optional<List<Value>> toList(Value value) {
         return switch (value) {
             case Value.Items(List<Value> items) -> Optional.of(items);
@@ -85,12 +88,12 @@ public final class Conversions {
         };
     }
 
-    /** Whether a number is small enough to be worked with. */
+    /** Returns whether a number is within the digit limit. */
     public static boolean fits(Numeric number) {
         return number.whole().isPresent() || fits(number.number());
     }
 
-    /** Whether a number is small enough to be worked with. */
+    /** Returns whether a number is within the digit limit. */
     public static boolean fits(BigDecimal number) {
         return number.precision() <= LARGEST_NUMBER && Math.abs((long) number.scale()) <= LARGEST_NUMBER;
     }

@@ -5,17 +5,17 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word a user most likely meant. */
+/** Suggests the name that a user most likely meant to type. */
 public final class NameSuggester {
 
     private NameSuggester() {}
 
-    /** The hint {@code Did you mean "replicas"?}, where one of the known words is close to the given one. */
+    /** Returns a hint such as {@code Did you mean "replicas"?} if a candidate is close to the input. */
     public static Optional<String> hint(String given, Collection<String> known) {
         return closest(given, known).map(word -> "Did you mean \"" + word + "\"?");
     }
 
-    /** The known word that is closest to the given one, if it is close at all. */
+    /** Returns the candidate closest to the input, or empty if none is close enough. */
     public static Optional<String> closest(String given, Collection<String> known) {
         int most = Math.min(given.length() - 1, Math.max(1, given.length() / 3));
         return known.stream()
@@ -25,7 +25,10 @@ public final class NameSuggester {
                         .thenComparing(word -> word));
     }
 
-    /** How many letters must be added, left out, changed or swapped with their neighbour. */
+    /**
+     * Returns the case-insensitive edit distance, counting insertions, deletions, substitutions and swaps of adjacent
+     * characters.
+     */
     static int distance(String left, String right) {
         String from = left.toLowerCase(Locale.ROOT);
         String to = right.toLowerCase(Locale.ROOT);

@@ -12,34 +12,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Questions about values that cannot be looked into: those not known yet, and secrets. */
+/** Utilities for values that operations cannot inspect directly: unknown values and sensitive values. */
 public final class OpaqueValues {
 
     private OpaqueValues() {}
 
-    /** Whether the value itself is not known yet. */
+    /** Returns whether the value itself is unknown. A masked secret counts as unknown. */
     public static boolean isLater(Value value) {
         return value instanceof Later || value instanceof Masked;
     }
 
-    /** Whether the value or any part of it is not known yet. */
+    /** Returns whether the value or any part of it is unknown. */
     public static boolean hasLater(Value value) {
         return any(value, OpaqueValues::isLater);
     }
 
-    /** Whether the value or any part of it is secret. */
+    /** Returns whether the value or any part of it is sensitive. */
     public static boolean hasSecret(Value value) {
         return any(value, part -> part instanceof Secret || part instanceof Masked);
     }
 
-    /** The outputs that the parts which are not known yet wait for. */
+    /** Returns the resource outputs that the unknown parts of the values depend on. */
     public static SortedSet<Origin> origins(Collection<? extends Value> values) {
         TreeSet<Origin> origins = new TreeSet<>();
         values.forEach(value -> collect(value, origins));
         return origins;
     }
 
-    /** The value with every secret in it replaced by its content. The caller must keep the result secret. */
+    /** Replaces every secret in the value with its content. The caller must not expose the result. */
     public static Value revealed(Value value) {
         return switch (value) {
             case Secret secret -> revealed(secret.inner());

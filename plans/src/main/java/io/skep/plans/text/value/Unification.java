@@ -15,23 +15,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Brings values to one type where the language wants that: the branches of a conditional, the elements of a list or
- * map. Strings win over numbers and truth values; null, unknown and secret values fit everything. Lists of one length and
- * objects with the same keys come together place by place, others by the type of all their elements; where there is no
- * such type they stay as they are.
+ * Converts values to a common type where the language requires one: for the branches of a conditional and the elements
+ * of a list or map.
+ *
+ * <p>Strings take precedence over numbers and booleans. Null, unknown and sensitive values match every type. Lists of
+ * equal length and objects with equal keys are unified position by position, and others by the common type of all their
+ * elements. Collections whose elements have no common type stay unchanged.
  */
 public final class Unification {
 
     private Unification() {}
 
-    /** The first value as it becomes beside the other; empty where the two have no common type. */
+    /** Converts the first value to the type it has in common with the other. Returns empty if there is none. */
     public static Optional<Value> beside(Value value, Value other) {
         return all(List.of(value, other)).map(List::getFirst);
     }
 
     /**
-     * The values brought to one type, in order; empty where they have none in common. Numbers and truth values come
-     * together only beside a string, as strings.
+     * Converts the values to a common type, keeping their order. Returns empty if there is none. Numbers and booleans
+     * unify with each other only if a string is present, and then become strings.
      */
     public static Optional<List<Value>> all(List<Value> values) {
         List<Value> concrete = values.stream().filter(value -> !fitsAll(value)).toList();
@@ -104,7 +106,7 @@ public final class Unification {
         return new Entries(entries);
     }
 
-    /** Rows of one length, each column brought to one type. */
+    /** Unifies each column of rows that have equal length. */
     private static Optional<List<List<Value>>> byPlace(List<List<Value>> rows) {
         List<List<Value>> unified = new ArrayList<>();
         rows.forEach(_ -> unified.add(new ArrayList<>()));
@@ -122,7 +124,7 @@ public final class Unification {
         return Optional.of(unified);
     }
 
-    /** Rows whose elements, all together, are brought to one type. */
+    /** Unifies all elements of all rows to a single type. */
     private static Optional<List<List<Value>>> together(List<List<Value>> rows) {
         return all(rows.stream().flatMap(List::stream).toList()).map(unified -> {
             List<List<Value>> split = new ArrayList<>();

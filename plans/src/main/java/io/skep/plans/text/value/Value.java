@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of the topology language, immutable. The same values travel from an evaluated expression through
- * resources and differences into the saved plan and the state.
+ * An immutable value of the topology language. The same types are used for evaluated expressions, resources, diffs,
+ * saved plans and the state.
  *
- * <p>Numbers are exact decimals; equality of numbers ignores trailing zeros. Entries iterate in the order of their
- * keys, so the same inputs always give the same bytes.
+ * <p>Numbers are exact decimals, and their equality ignores trailing zeros. Entries iterate in key order, so the same
+ * inputs always serialize to the same bytes.
  */
 public sealed interface Value {
 
@@ -28,15 +28,15 @@ public sealed interface Value {
     record Text(String text) implements Value {}
 
     /**
-     * An exact decimal number. Whole ones of up to 18 digits, which nearly all are, are kept as such: {@link BigDecimal} takes 20 ms to
-     * load, longer than to check a small topology.
+     * An exact decimal number. Integers of up to 18 digits, which covers nearly all numbers, are stored as a long
+     * because loading {@link BigDecimal} takes 20 ms, longer than validating a small topology.
      */
     final class Numeric implements Value {
         private static final int WHOLE_DIGITS = 18;
         private static final long LARGEST_WHOLE = 999_999_999_999_999_999L;
 
         private final long whole;
-        private final @Nullable BigDecimal other; // null where whole is the number
+        private final @Nullable BigDecimal other; // null if the number is stored as a long
 
         public Numeric(BigDecimal number) {
             BigDecimal shortest = number.signum() == 0 ? BigDecimal.ZERO : number.stripTrailingZeros();
@@ -50,13 +50,17 @@ public sealed interface Value {
             this.other = null;
         }
 
-        /** A whole number. */
+        /** Creates a number from a long. */
         public static Numeric of(long number) {
             boolean small = -LARGEST_WHOLE <= number && number <= LARGEST_WHOLE;
             return small ? new Numeric(number) : new Numeric(BigDecimal.valueOf(number));
         }
 
-        /** The number a text spells as {@link BigDecimal} reads it; a NumberFormatException where it spells none. */
+        /**
+         * Parses a number in the syntax of {@link BigDecimal}.
+         *
+         * @throws NumberFormatException if the text is not a number
+         */
         public static Numeric spelled(String text) {
             boolean digits = !text.isEmpty() && text.length() <= WHOLE_DIGITS;
             for (int at = 0; digits && at < text.length(); at++) {
@@ -65,17 +69,17 @@ public sealed interface Value {
             return digits ? new Numeric(Long.parseLong(text)) : new Numeric(new BigDecimal(text));
         }
 
-        /** The number; one written with a fraction or more than 18 digits has no trailing zeros. */
+        /** Returns the number. One that has a fraction or more than 18 digits has its trailing zeros stripped. */
         public BigDecimal number() {
             return other == null ? BigDecimal.valueOf(whole) : other;
         }
 
-        /** The number where it is a whole one of up to 18 digits. */
+        /** Returns the number if it is an integer of up to 18 digits. */
         public OptionalLong whole() {
             return other == null ? OptionalLong.of(whole) : OptionalLong.empty();
         }
 
-        /** All its digits, without an exponent. */
+        /** Returns the number in plain notation, without an exponent. */
         public String plain() {
             return other == null ? Long.toString(whole) : other.toPlainString();
         }
@@ -96,20 +100,20 @@ public sealed interface Value {
         }
     }
 
-    /** True or false. */
+    /** A boolean. */
     record Bool(boolean truth) implements Value {}
 
     /** The absent value. */
     record Nothing() implements Value {}
 
-    /** A list or tuple: order matters, duplicates stay. */
+    /** A list or tuple, which preserves order and duplicates. */
     record Items(List<Value> items) implements Value {
         public Items {
             items = List.copyOf(items);
         }
     }
 
-    /** A set of strings, as {@code toset} makes it: sorted, no duplicates. */
+    /** A sorted set of strings, as created by {@code toset}. */
     record Unique(SortedSet<String> members) implements Value {
         public Unique {
             members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
@@ -118,7 +122,7 @@ public sealed interface Value {
 
     /** A map or object. */
     record Entries(SortedMap<String, Value> entries) implements Value {
-        /** No entries. */
+        /** The empty map. */
         public static final Entries NONE = new Entries(new TreeMap<>());
 
         public Entries {
@@ -127,18 +131,18 @@ public sealed interface Value {
                     : Collections.unmodifiableSortedMap(new TreeMap<>(entries));
         }
 
-        /** The entries of a plain map. */
+        /** Creates entries from a Java map. */
         public static Entries of(Map<String, ? extends Value> entries) {
             return new Entries(new TreeMap<>(entries));
         }
 
-        /** The value of a key, {@link Value#NOTHING} where there is none. */
+        /** Returns the value for a key, or {@link Value#NOTHING} if the key is absent. */
         public Value get(String key) {
             Value found = entries.get(key);
             return found == null ? NOTHING : found;
         }
 
-        /** These entries with one key set to a value; {@link Nothing} removes the key. */
+        /** Returns a copy with one key set. Setting {@link Nothing} removes the key. */
         public Entries with(String key, Value value) {
             TreeMap<String, Value> copy = new TreeMap<>(entries);
             if (value instanceof Nothing) {
@@ -149,7 +153,7 @@ public sealed interface Value {
             return new Entries(copy);
         }
 
-        /** These entries with what was learned since: a key that holds nothing now is gone. */
+        /** Returns a copy updated with newer entries. Keys whose value is then {@link Nothing} are removed. */
         public Entries learned(Entries more) {
             Entries both = overlaidWith(more);
             if (!both.entries.containsValue(NOTHING)) {
@@ -160,7 +164,7 @@ public sealed interface Value {
             return new Entries(copy);
         }
 
-        /** These entries overlaid with others: a key of {@code over} wins. */
+        /** Returns these entries merged with {@code over}, whose values take precedence. */
         public Entries overlaidWith(Entries over) {
             if (entries.isEmpty() || over.entries.isEmpty()) {
                 return entries.isEmpty() ? over : this;
@@ -172,8 +176,8 @@ public sealed interface Value {
     }
 
     /**
-     * A fact that does not exist yet, shown as {@code (known after apply)}: the expression {@code source} waits for
-     * outputs of the resources {@code origins}.
+     * An unknown value, shown as {@code (known after apply)}. It is computed from {@code source} once the resource
+     * outputs in {@code origins} are available.
      */
     record Later(Source source, SortedSet<Origin> origins) implements Value {
         public Later {
@@ -182,8 +186,8 @@ public sealed interface Value {
     }
 
     /**
-     * A value a sensitive variable went into. It is never written anywhere: only its source and a salted digest are
-     * stored, and apply computes it again from the variable. Its text form is {@code (sensitive value)}.
+     * A value derived from a sensitive variable, shown as {@code (sensitive value)}. Its content is never persisted:
+     * only its source and a salted digest are stored, and apply recomputes it from the variable.
      */
     record Secret(Value inner, Source source) implements Value {
         @Override
@@ -192,7 +196,7 @@ public sealed interface Value {
         }
     }
 
-    /** A secret read back from a plan or state file: what it was is unknown until it is resolved from its source. */
+    /** A secret read from a plan or state file. Its content is unknown until it is resolved from its source. */
     record Masked(String digest, Source source) implements Value {
         @Override
         public String toString() {
@@ -201,12 +205,12 @@ public sealed interface Value {
     }
 
     /**
-     * How to compute a value again: the text of an expression, and the values of the names it uses other than
-     * resources' outputs and sensitive variables.
+     * What is needed to recompute a value: the text of an expression and the values of the names it uses, except
+     * resource outputs and sensitive variables.
      */
     record Source(String expression, Entries captured) {}
 
-    /** An output of a resource: {@code resource} is the text of its address, as in {@code host.worker["charlie"]}. */
+    /** An output of a resource. {@code resource} is the resource's address, such as {@code host.worker["charlie"]}. */
     record Origin(String resource, String output) implements Comparable<Origin> {
         @Override
         public int compareTo(Origin other) {

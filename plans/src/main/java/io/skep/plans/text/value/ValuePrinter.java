@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Values written as the language writes them. Secrets come out as {@code (sensitive value)} and unknown values as
- * {@code (known after apply)}, so the text may be shown anywhere.
+ * Prints values in HCL syntax. Sensitive values print as {@code (sensitive value)} and unknown values as {@code (known
+ * after apply)}, so the output is safe to show anywhere.
  */
 public final class ValuePrinter {
 
@@ -19,7 +19,7 @@ public final class ValuePrinter {
 
     private ValuePrinter() {}
 
-    /** The value on one line: {@code {a = 1, b = ["x"]}}. */
+    /** Prints the value on one line, such as {@code {a = 1, b = ["x"]}}. */
     public static String line(Value value) {
         return switch (value) {
             case Text(String text) -> quoted(text);
@@ -38,7 +38,10 @@ public final class ValuePrinter {
         };
     }
 
-    /** The value for a diagnostic: in full where it is short, else what it is and how big. */
+    /**
+     * Prints the value for a diagnostic. A long string is truncated, and a large collection is reduced to its type and
+     * size.
+     */
     public static String brief(Value value) {
         if (value instanceof Text(String text) && text.length() > LONGEST_BRIEF) {
             return quoted(text.substring(0, LONGEST_BRIEF)) + "...";
@@ -52,12 +55,12 @@ public final class ValuePrinter {
                 : sized(value);
     }
 
-    /** What kind of value it is, for people: {@code a string}, {@code a list}. */
+    /** Returns the type of the value for messages, such as {@code a string} or {@code a list}. */
     public static String kind(Value value) {
         return switch (value) {
             case Text _ -> "a string";
             case Value.Numeric _ -> "a number";
-            case Value.Bool _ -> "a truth value";
+            case Value.Bool _ -> "a bool";
             case Value.Nothing _ -> "null";
             case Items _ -> "a list";
             case Value.Unique _ -> "a set";
@@ -67,7 +70,7 @@ public final class ValuePrinter {
         };
     }
 
-    /** A string in quotes with the escapes of the language. */
+    /** Returns the string as a quoted and escaped HCL literal. */
     public static String quoted(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         for (int index = 0; index < text.length(); index++) {
@@ -93,12 +96,12 @@ public final class ValuePrinter {
         return quoted.append('"').toString();
     }
 
-    /** A key of an object: bare where it may be, else in quotes. */
+    /** Prints an object key, quoting it only if necessary. */
     public static String key(String key) {
         return isName(key) && !key.equals("for") ? key : quoted(key);
     }
 
-    /** Whether a text can be written bare, as an identifier of the language. */
+    /** Returns whether the text is a valid HCL identifier. */
     public static boolean isName(String text) {
         for (int index = 0; index < text.length(); index++) {
             char letter = text.charAt(index);
@@ -122,7 +125,7 @@ public final class ValuePrinter {
         return count + " " + what + (count == 1 ? "" : "s");
     }
 
-    /** About how many parts a value has, given up above the limit so that a huge value costs nothing. */
+    /** Estimates the number of nested elements, stopping once it exceeds the limit so that huge values stay cheap. */
     private static int size(Value value, int limit) {
         int size = 1;
         Iterable<Value> parts = switch (value) {

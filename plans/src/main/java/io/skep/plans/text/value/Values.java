@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Short spellings for making values and reading them as Java values; for resource types and drivers. */
+/** Convenience methods for resource types and drivers to create values and to read them as Java types. */
 public final class Values {
 
     private Values() {}
@@ -28,19 +28,22 @@ public final class Values {
         return new Bool(truth);
     }
 
-    /** A list of strings. */
+    /** Creates a list of strings. */
     public static Items texts(List<String> texts) {
         return new Items(texts.stream().map(Text::new).map(Value.class::cast).toList());
     }
 
-    /** A map of strings. */
+    /** Creates a map of strings. */
     public static Entries textEntries(Map<String, String> entries) {
         TreeMap<String, Value> values = new TreeMap<>();
         entries.forEach((key, text) -> values.put(key, new Text(text)));
         return new Entries(values);
     }
 
-    /** The string under a key, where there is one. A secret gives its content: the caller must not write it anywhere. */
+    /**
+     * Returns the string for a key, if present. A secret yields its content, which the caller must not persist or
+     * print.
+     */
     public static Optional<String> textOf(Entries entries, String key) {
         return switch (revealed(entries.get(key))) {
             case Text(String text) -> Optional.of(text);
@@ -51,24 +54,24 @@ public final class Values {
         };
     }
 
-    /** The whole number under a key, where there is one. */
+    /** Returns the whole number for a key, if present. */
     public static Optional<Long> longOf(Entries entries, String key) {
         return revealed(entries.get(key)) instanceof Numeric number
                 ? Optional.of(number.whole().orElseGet(() -> number.number().longValueExact()))
                 : Optional.empty();
     }
 
-    /** The truth value under a key, where there is one. */
+    /** Returns the boolean for a key, if present. */
     public static Optional<Boolean> boolOf(Entries entries, String key) {
         return revealed(entries.get(key)) instanceof Bool(boolean truth) ? Optional.of(truth) : Optional.empty();
     }
 
-    /** The entries under a key; none where the key is absent. */
+    /** Returns the map for a key, or an empty map if the key is absent. */
     public static Entries entriesOf(Entries entries, String key) {
         return revealed(entries.get(key)) instanceof Entries inner ? inner : Entries.NONE;
     }
 
-    /** The list under a key (a set in its order); empty where the key is absent. */
+    /** Returns the list, or the sorted elements of the set, for a key. The result is empty if the key is absent. */
     public static List<Value> itemsOf(Entries entries, String key) {
         return switch (revealed(entries.get(key))) {
             case Items(List<Value> items) -> items;
@@ -79,7 +82,7 @@ public final class Values {
         };
     }
 
-    /** The strings of the list under a key; empty where the key is absent. */
+    /** Returns the strings in the list for a key, or an empty list if the key is absent. */
     public static List<String> textsOf(Entries entries, String key) {
         return itemsOf(entries, key).stream()
                 .map(Values::revealed)
@@ -88,7 +91,7 @@ public final class Values {
                 .toList();
     }
 
-    /** The strings of the map under a key; empty where the key is absent. */
+    /** Returns the strings in the map for a key, or an empty map if the key is absent. */
     public static SortedMap<String, String> textMapOf(Entries entries, String key) {
         TreeMap<String, String> texts = new TreeMap<>();
         Entries inner = entriesOf(entries, key);
@@ -96,7 +99,7 @@ public final class Values {
         return texts;
     }
 
-    /** What a secret holds; any other value is itself. */
+    /** Returns the content of a secret, or any other value unchanged. */
     public static Value revealed(Value value) {
         return value instanceof Value.Secret secret ? secret.inner() : value;
     }

@@ -1,4 +1,7 @@
-/** The values an expression can have: one closed set used from the language to the saved plan. */
+/**
+ * The closed set of value types used from expression evaluation to the saved plan, with utilities to convert, unify and
+ * print them.
+ */
 @NullMarked
 package io.skep.plans.text.value;
 

@@ -29,12 +29,12 @@ class ExpressionPrinterTest {
                 "\"x${a}y%{if b}c%{else}d%{endif}%{for e in f}${e}%{endfor}$${g} \\\"q\\\"\\n\"",
                 "\"${a}\"",
             })
-    void an_expression_is_written_as_it_was_read(String text) {
+    void prints_an_expression_as_it_was_parsed(String text) {
         assertThat(ExpressionPrinter.of(parsed(text))).isEqualTo(text);
     }
 
     @Test
-    void a_heredoc_becomes_a_quoted_string() {
+    void prints_a_heredoc_as_a_quoted_string() {
         assertThat(ExpressionPrinter.of(parsed("<<-EOT\n  a ${b}\n  c\n  EOT\n"))).isEqualTo("\"a ${b}\\nc\\n\"");
     }
 

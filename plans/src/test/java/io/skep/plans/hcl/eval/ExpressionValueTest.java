@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What expressions come to. */
+/** Tests the values that expressions evaluate to. */
 class ExpressionValueTest {
 
     static List<Arguments> expressions() {
@@ -72,7 +72,7 @@ class ExpressionValueTest {
 
     @ParameterizedTest
     @MethodSource("expressions")
-    void an_expression_has_its_value(String expression, String value) {
+    void evaluates_operators_literals_and_accesses(String expression, String value) {
         assertThat(Language.plain().print(expression)).isEqualTo(value);
     }
 
@@ -107,7 +107,7 @@ class ExpressionValueTest {
 
     @ParameterizedTest
     @MethodSource("loops")
-    void loops_splats_and_templates_have_their_values(String expression, String value) {
+    void evaluates_loops_splats_and_templates(String expression, String value) {
         assertThat(Language.plain().print(expression)).isEqualTo(value);
     }
 }

@@ -27,7 +27,7 @@ class FileFunctionTest {
     }
 
     @Test
-    void files_of_the_folder_are_read() {
+    void reads_files_in_the_topology_directory() {
         assertThat(language.print("file(\"motd\")")).isEqualTo("\"hello\\n\"");
         assertThat(language.print("file(\"./motd\")")).isEqualTo("\"hello\\n\"");
         assertThat(language.print("fileexists(\"motd\")")).isEqualTo("true");
@@ -38,14 +38,14 @@ class FileFunctionTest {
     }
 
     @Test
-    void a_file_outside_must_be_named_by_its_absolute_path() {
-        assertThat(language.problems("file(\"../outside\")")).contains("leads out of the topology's folder");
+    void requires_an_absolute_path_for_a_file_outside_the_directory() {
+        assertThat(language.problems("file(\"../outside\")")).contains("is outside the topology directory");
         assertThat(language.print("file(\"" + root.resolve("outside") + "\")")).isEqualTo("\"far\\n\"");
     }
 
     @Test
-    void a_missing_file_and_one_that_is_no_text_are_explained() {
-        assertThat(language.problems("file(\"nothing\")")).contains("There is no file \"nothing\"");
+    void reports_a_missing_file_and_a_binary_file() {
+        assertThat(language.problems("file(\"nothing\")")).contains("File \"nothing\" does not exist");
         assertThat(language.problems("file(\"binary\")")).contains("not UTF-8 text");
     }
 }

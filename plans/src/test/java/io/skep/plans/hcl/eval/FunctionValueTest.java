@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What functions give. */
+/** Tests the results of built-in functions. */
 class FunctionValueTest {
 
     static List<Arguments> collections() {
@@ -49,7 +49,7 @@ class FunctionValueTest {
 
     @ParameterizedTest
     @MethodSource("collections")
-    void a_function_of_collections_gives(String expression, String value) {
+    void evaluates_collection_functions(String expression, String value) {
         assertThat(Language.plain().print(expression)).isEqualTo(value);
     }
 
@@ -144,7 +144,7 @@ class FunctionValueTest {
 
     @ParameterizedTest
     @MethodSource("values")
-    void a_function_of_single_values_gives(String expression, String value) {
+    void evaluates_scalar_functions(String expression, String value) {
         assertThat(Language.plain().print(expression)).isEqualTo(value);
     }
 }

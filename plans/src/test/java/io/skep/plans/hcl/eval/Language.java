@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** Evaluates expressions for tests; values come out as the language writes them. */
+/** Evaluates expressions for tests and prints the results in HCL syntax. */
 final class Language {
 
     private final Scope scope;
@@ -48,12 +48,12 @@ final class Language {
         return ValuePrinter.line(value(text));
     }
 
-    /** What is wrong with an expression, each problem as {@code line:column summary; detail hint {values}}. */
+    /** Returns the diagnostics of an expression, one per line as {@code line:column summary; detail hint {values}}. */
     String problems(String text) {
         Diagnostics problems = new Diagnostics();
         Optional<Value> value = evaluate(text, problems);
         if (value.isPresent()) {
-            throw new AssertionError(text + " gives " + ValuePrinter.line(value.get()));
+            throw new AssertionError(text + " unexpectedly evaluates to " + ValuePrinter.line(value.get()));
         }
         return problems.list().stream()
                 .map(problem -> problem.toString().replaceFirst("^test:", "")
@@ -70,7 +70,7 @@ final class Language {
         return expression.flatMap(parsed -> new Evaluator(functions).evaluate(parsed, scope, problems));
     }
 
-    /** A table with lines {@code left => right}; the last arrow with three blanks around it divides. */
+    /** Parses a table of {@code left => right} lines, splitting each at the last arrow that follows three spaces. */
     static List<Arguments> table(String table) {
         return Stream.of(table.split("\n"))
                 .filter(line -> !line.isBlank())

@@ -18,7 +18,7 @@ class LimitsTest {
     private static final SourceRange PLACE = new SourceRange("test", SourcePosition.START, SourcePosition.START);
 
     @Test
-    void an_expression_nested_too_deep_is_refused_and_does_not_end_the_program() {
+    void rejects_a_deeply_nested_expression_without_crashing() {
         Expression deep = new Literal.Bool(true, PLACE);
         for (int level = 0; level < 100_000; level++) {
             deep = new Parentheses(deep, PLACE);
@@ -31,7 +31,7 @@ class LimitsTest {
     }
 
     @Test
-    void a_string_that_grows_without_bounds_is_refused() {
+    void rejects_a_string_that_exceeds_the_length_limit() {
         String doubled = "format(\"%s%s\", x, x)";
         String text = "\"0123456789\"";
         for (int turn = 0; turn < 22; turn++) {
@@ -41,13 +41,13 @@ class LimitsTest {
     }
 
     @Test
-    void a_list_that_grows_without_bounds_is_refused() {
+    void rejects_a_list_that_exceeds_the_size_limit() {
         assertThat(Language.plain().problems("setproduct(range(1000), range(1000))"))
                 .contains("Collection too large");
     }
 
     @Test
-    void a_number_that_grows_without_bounds_is_refused() {
+    void rejects_a_number_that_exceeds_the_digit_limit() {
         assertThat(Language.plain().problems("pow(1e900, 2) * pow(1e900, 2)")).contains("too large");
         assertThat(Language.plain().problems("1e900 * 1e900 * 1e900")).contains("Number too large");
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Values that are not known yet, and secrets, on their way through expressions. */
+/** Tests how unknown and sensitive values propagate through expressions. */
 class OpaqueValuesTest {
 
     private static final Later ADDRESS = later("host.web", "address");
@@ -69,7 +69,7 @@ class OpaqueValuesTest {
 
     @ParameterizedTest
     @MethodSource("known")
-    void parts_that_are_known_stay_known(String expression, String value) {
+    void known_elements_stay_known(String expression, String value) {
         assertThat(language.print(expression)).isEqualTo(value);
     }
 
@@ -98,7 +98,7 @@ class OpaqueValuesTest {
 
     @ParameterizedTest
     @MethodSource("later")
-    void what_looks_into_an_unknown_value_is_unknown_and_names_what_it_waits_for(String expression) {
+    void inspecting_an_unknown_value_yields_an_unknown_value_with_its_origins(String expression) {
         Value value = language.value(expression);
 
         assertThat(value).isInstanceOf(Later.class);
@@ -129,7 +129,7 @@ class OpaqueValuesTest {
 
     @ParameterizedTest
     @MethodSource("secret")
-    void what_looks_into_a_secret_is_secret_and_its_source_shows_nothing_of_it(String expression) {
+    void inspecting_a_secret_yields_a_secret_whose_source_reveals_nothing(String expression) {
         Value value = language.value(expression);
 
         assertThat(value).isInstanceOf(Secret.class);
@@ -138,7 +138,7 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void a_source_holds_the_expression_and_only_the_values_it_names() {
+    void a_source_captures_only_the_referenced_values() {
         Later value = (Later) language.value("\"${host.web.address}:${var.port}\"");
 
         assertThat(value.source().expression()).isEqualTo("\"${host.web.address}:${var.port}\"");
@@ -147,7 +147,7 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void names_bound_by_a_loop_are_captured_as_they_are_in_that_turn() {
+    void captures_the_loop_variables_of_the_current_iteration() {
         Items values = (Items) language.value("[for i, h in host.all : \"${h}/${i}\"]");
 
         Later second = (Later) values.items().get(1);
@@ -156,14 +156,14 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void a_plain_reference_to_an_unknown_value_is_that_value() {
+    void a_plain_reference_returns_the_unknown_value_itself() {
         assertThat(language.value("host.web.address")).isEqualTo(ADDRESS);
         assertThat(language.value("(host.web[\"address\"])")).isEqualTo(ADDRESS);
         assertThat(language.value("\"${host.web.address}\"")).isEqualTo(ADDRESS);
     }
 
     @Test
-    void a_value_that_is_both_secret_and_unknown_captures_the_secret_as_a_secret() {
+    void an_unknown_value_keeps_captured_secrets_sensitive() {
         Later value = (Later) language.value("\"${var.password}@${host.web.address}\"");
 
         Entries captured = (Entries) value.source().captured().get("var");
@@ -171,15 +171,15 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void an_unknown_condition_of_a_for_expression_is_refused_with_what_it_waits_for() {
+    void rejects_an_unknown_for_condition_and_names_its_dependency() {
         assertThat(language.problems("[for x in [1] : x if host.web.address == \"\"]"))
                 .contains("1:22")
                 .contains("Condition known only after apply")
-                .contains("waits for the output \"address\" of host.web");
+                .contains("depends on the output \"address\" of host.web");
     }
 
     @Test
-    void a_failure_on_a_secret_does_not_quote_it() {
+    void an_error_does_not_quote_a_secret() {
         assertThat(language.problems("tonumber(var.password)"))
                 .contains("1:10: Invalid function argument")
                 .contains("not shown")
@@ -190,14 +190,13 @@ class OpaqueValuesTest {
     }
 
     @Test
-    void problems_show_the_values_that_took_part() {
+    void diagnostics_show_the_referenced_values() {
         assertThat(language.problems("var.port + host.web.role"))
-                .isEqualTo("1:12: Invalid operand; The operator + needs a number, and this is a string that does not"
-                        + " read as a number. {var.port is 80, host.web.role is \"manager\"}");
+                .isEqualTo("1:12: Invalid operand; The + operator requires a number, but the operand is a string that cannot" + " be converted to a number. {var.port is 80, host.web.role is \"manager\"}");
     }
 
     @Test
-    void an_unknown_name_is_corrected() {
+    void suggests_a_correction_for_an_unknown_name() {
         assertThat(language.problems("hots.web")).contains("Did you mean \"host\"?");
         assertThat(language.problems("host.wbe.role")).contains("Did you mean \"web\"?");
         assertThat(language.problems("[for value in [1] : vlaue]")).contains("Did you mean \"value\"?");

@@ -7,105 +7,105 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is refused, where, and with which words. */
+/** Tests the location and wording of evaluation errors. */
 class RejectionTest {
 
     static List<Arguments> single() {
         return Language.table("""
             1 / 0   => 1:5: Division by zero; A number cannot be divided by zero.
             5 % 0   => 1:5: Division by zero; A number cannot be divided by zero.
-            1 + "a"   => 1:5: Invalid operand; The operator + needs a number, and this is a string that does not read as a number.
-            1 + null   => 1:5: Invalid operand; The operator + needs a number, and this is null.
-            -"x"   => 1:2: Invalid operand; The operator - needs a number, and this is a string that does not read as a number.
-            !1   => 1:2: Invalid operand; The operator ! needs true or false, and this is a number.
-            "a" < 1   => 1:1: Invalid operand; The operator < needs a number, and this is a string that does not read as a number.
-            1 && true   => 1:1: Invalid condition; A condition must be true or false, and this is a number.
-            "yes" ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, and this is a string.
-            null ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, and this is null.
-            true ? 1 : false   => 1:1: Inconsistent conditional result types; The two results must have one type, but one is a number and the other is a truth value.
+            1 + "a"   => 1:5: Invalid operand; The + operator requires a number, but the operand is a string that cannot be converted to a number.
+            1 + null   => 1:5: Invalid operand; The + operator requires a number, but the operand is null.
+            -"x"   => 1:2: Invalid operand; The - operator requires a number, but the operand is a string that cannot be converted to a number.
+            !1   => 1:2: Invalid operand; The ! operator requires true or false, but the operand is a number.
+            "a" < 1   => 1:1: Invalid operand; The < operator requires a number, but the operand is a string that cannot be converted to a number.
+            1 && true   => 1:1: Invalid condition; A condition must be true or false, but it is a number.
+            "yes" ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, but it is a string.
+            null ? 1 : 2   => 1:1: Invalid condition; A condition must be true or false, but it is null.
+            true ? 1 : false   => 1:1: Inconsistent conditional result types; The two results must have the same type, but one is a number and the other is a bool.
             true ? 1 / 0 : 2   => 1:12: Division by zero; A number cannot be divided by zero.
-            true ? {} : []   => 1:1: Inconsistent conditional result types; The two results must have one type, but one is an object and the other is a list.
-            nope   => 1:1: Unknown name; Nothing is named "nope" here.
-            [for x in [1] : y]   => 1:17: Unknown name; Nothing is named "y" here.
+            true ? {} : []   => 1:1: Inconsistent conditional result types; The two results must have the same type, but one is an object and the other is a list.
+            nope   => 1:1: Unknown name; The name "nope" is not defined in this scope.
+            [for x in [1] : y]   => 1:17: Unknown name; The name "y" is not defined in this scope.
             {name = 1}.nmae   => 1:12: Unsupported attribute; This object does not have an attribute named "nmae". Did you mean "name"?
-            [{a = 1}].a   => 1:11: Unsupported attribute; This value is a list, which has no attributes; its elements may. For that attribute of every element write [*].a, for that of one element write [0].a.
+            [{a = 1}].a   => 1:11: Unsupported attribute; This value is a list, which has no attributes. Write [*].a to read the attribute of every element, or [0].a to read it from one.
             "text".a   => 1:8: Unsupported attribute; This value is a string, which has no attributes.
             null.a   => 1:6: Unsupported attribute; This value is null, so it has no attribute "a".
             5[0]   => 1:1: Invalid index; This value is a number, which has no elements.
-            [1, 2][2]   => 1:8: Invalid index; There is no element 2: the list has the elements 0 to 1.
-            [][0]   => 1:4: Invalid index; There is no element 0: the list is empty.
-            [1][-1]   => 1:5: Invalid index; There is no element -1: the list has one element, 0.
-            [1]["x"]   => 1:5: Invalid index; A list is indexed by a number, and this is a string.
-            [1][1.5]   => 1:5: Invalid index; A list is indexed by a whole number, and this has a fraction.
+            [1, 2][2]   => 1:8: Invalid index; Index 2 is out of range: valid indexes are 0 to 1.
+            [][0]   => 1:4: Invalid index; Index 0 is out of range: the list is empty.
+            [1][-1]   => 1:5: Invalid index; Index -1 is out of range: the only valid index is 0.
+            [1]["x"]   => 1:5: Invalid index; A list index must be a number, but it is a string.
+            [1][1.5]   => 1:5: Invalid index; A list index must be a whole number, but it has a fractional part.
             {abc = 1}["abd"]   => 1:11: Invalid index; This object has no element "abd". Did you mean "abc"?
-            {a = 1}[[1]]   => 1:9: Invalid index; An object is indexed by a string, and this is a list.
-            toset(["a"])[0]   => 1:1: Invalid index; The elements of a set have no index. Use tolist(...) to give them an order first.
+            {a = 1}[[1]]   => 1:9: Invalid index; An object key must be a string, but it is a list.
+            toset(["a"])[0]   => 1:1: Invalid index; The elements of a set have no index. Convert the set with tolist(...) first.
             null[0]   => 1:1: Invalid index; This value is null, so it has no elements.
-            "a${[1]}"   => 1:5: Invalid template interpolation; This is a list, which cannot be part of a string.
-            "a${null}"   => 1:5: Invalid template interpolation; This is null, which cannot be part of a string.
-            [for x in null : x]   => 1:11: Iteration over null; A null value has no elements to go through.
-            [for x in 5 : x]   => 1:11: Iteration over a single value; This is a number; only lists, sets and objects can be gone through.
-            {for x in [1, 1] : x => x}   => 1:20: Duplicate object key; Two elements give the key 1. Write ... after the value to gather the values of one key in a list. {x is 1}
-            {for x in [1] : [x] => x}   => 1:17: Invalid object key; The key of an object must be a string, and this is a list. {x is 1}
-            [for x in [1] : x if "maybe"]   => 1:22: Invalid condition; A condition must be true or false, and this is a string.
-            {(null) = 1}   => 1:2: Invalid object key; The key of an object must be a string, and this is null.
+            "a${[1]}"   => 1:5: Invalid template interpolation; Cannot interpolate a list into a string.
+            "a${null}"   => 1:5: Invalid template interpolation; Cannot interpolate null into a string.
+            [for x in null : x]   => 1:11: Iteration over null; Cannot iterate over a null value.
+            [for x in 5 : x]   => 1:11: Iteration over a non-iterable value; Only lists, sets and objects can be iterated over, but this value is a number.
+            {for x in [1, 1] : x => x}   => 1:20: Duplicate object key; Two elements produce the key 1. Write "..." after the value to group the values of each key in a list. {x is 1}
+            {for x in [1] : [x] => x}   => 1:17: Invalid object key; An object key must be a string, but it is a list. {x is 1}
+            [for x in [1] : x if "maybe"]   => 1:22: Invalid condition; A condition must be true or false, but it is a string.
+            {(null) = 1}   => 1:2: Invalid object key; An object key must be a string, but it is null.
             lenght([])   => 1:1: Call to unknown function; There is no function named "lenght". Did you mean "length"?
-            upper()   => 1:1: Not enough function arguments; The function "upper" needs 1, and here are 0. The next is "str".
-            upper("a", "b")   => 1:12: Too many function arguments; The function "upper" takes 1, and here are 2.
-            upper([1])   => 1:7: Invalid function argument; The argument "str" must be a string, and this is a list.
+            upper()   => 1:1: Not enough function arguments; The function "upper" requires 1 argument, but the call has 0. The first missing argument is "str".
+            upper("a", "b")   => 1:12: Too many function arguments; The function "upper" takes 1 argument, but the call has 2.
+            upper([1])   => 1:7: Invalid function argument; The argument "str" must be a string, but it is a list.
             upper(null)   => 1:7: Invalid function argument; The argument "str" must not be null.
-            substr("a", 0.5, 1)   => 1:13: Invalid function argument; The argument "offset" must be a whole number, and this is a number, 0.5.
-            join(",")   => 1:1: Error in function call; The function "join" failed: at least one list is needed.
-            max()   => 1:1: Error in function call; The function "max" failed: at least one number is needed.
-            max(1, "x")   => 1:8: Invalid function argument; The argument "numbers" must be a number, and this is a string, "x".
-            max(1...)   => 1:5: Invalid expanding argument; Before ... there must be a list or set, and this is a number.
-            lookup({alpha = 1}, "alpah")   => 1:21: Invalid function argument; This object has no element "alpah", and no default is given. Did you mean "alpha"?
-            element([], 0)   => 1:9: Invalid function argument; An empty list has no elements.
-            slice([1], 1, 0)   => 1:12: Invalid function argument; The start must not be negative nor behind the end.
-            slice([1], 0, 2)   => 1:15: Invalid function argument; The end must not be behind the end of the list, which is 1.
-            range(1, 5, -1)   => 1:13: Invalid function argument; The step must lead from the first number to the limit.
-            range(5000)   => 1:1: Error in function call; The function "range" failed: more than 1024 numbers.
-            tonumber("abc")   => 1:10: Invalid function argument; This cannot be made a number: it is a string, "abc".
-            tobool("yes")   => 1:8: Invalid function argument; This cannot be made true or false: it is a string, "yes".
-            tolist("a")   => 1:8: Invalid function argument; The argument "v" must be a list or set, and this is a string, "a".
-            toset([1, [2]])   => 1:7: Invalid function argument; The elements of a set must have one type.
-            regex("(", "a")   => 1:7: Invalid function argument; This is not a regular expression: missing closing ).
+            substr("a", 0.5, 1)   => 1:13: Invalid function argument; The argument "offset" must be a whole number, but it is a number, 0.5.
+            join(",")   => 1:1: Error in function call; The function "join" failed: at least one list is required.
+            max()   => 1:1: Error in function call; The function "max" failed: at least one number is required.
+            max(1, "x")   => 1:8: Invalid function argument; The argument "numbers" must be a number, but it is a string, "x".
+            max(1...)   => 1:5: Invalid expanding argument; The argument before "..." must be a list or set, but it is a number.
+            lookup({alpha = 1}, "alpah")   => 1:21: Invalid function argument; This object has no element "alpah", and no default was given. Did you mean "alpha"?
+            element([], 0)   => 1:9: Invalid function argument; The list must not be empty.
+            slice([1], 1, 0)   => 1:12: Invalid function argument; The start index must not be negative or greater than the end index.
+            slice([1], 0, 2)   => 1:15: Invalid function argument; The end index must not be greater than the length of the list, which is 1.
+            range(1, 5, -1)   => 1:13: Invalid function argument; The step must be nonzero and move from the first number toward the limit.
+            range(5000)   => 1:1: Error in function call; The function "range" failed: the range has more than 1024 elements.
+            tonumber("abc")   => 1:10: Invalid function argument; Cannot convert the value to a number: it is a string, "abc".
+            tobool("yes")   => 1:8: Invalid function argument; Cannot convert the value to true or false: it is a string, "yes".
+            tolist("a")   => 1:8: Invalid function argument; The argument "v" must be a list or set, but it is a string, "a".
+            toset([1, [2]])   => 1:7: Invalid function argument; All elements of a set must have the same type.
+            regex("(", "a")   => 1:7: Invalid function argument; Invalid regular expression: missing closing ).
             regex("z", "a")   => 1:1: Error in function call; The function "regex" failed: the pattern does not match any part of the string.
-            regex("(a)\\\\1", "aa")   => 1:7: Invalid function argument; This is not a regular expression: invalid escape sequence.
-            format("%d", "x")   => 1:14: Invalid function argument; The format needs a number here, and this is a string.
-            format("%s %s", "a")   => 1:8: Invalid function argument; There is no argument for "%s" in the format.
-            format("a", 1)   => 1:13: Invalid function argument; The format has no place for this argument.
-            format("%y", 1)   => 1:8: Invalid function argument; The format has no kind of value "%y".
-            formatlist("%s%s", [1], [1, 2])   => 1:1: Error in function call; The function "formatlist" failed: the lists must be equally long, and they have [1, 2] elements.
+            regex("(a)\\\\1", "aa")   => 1:7: Invalid function argument; Invalid regular expression: invalid escape sequence.
+            format("%d", "x")   => 1:14: Invalid function argument; The format verb requires a number, but the argument is a string.
+            format("%s %s", "a")   => 1:8: Invalid function argument; There is no argument for "%s" in the format string.
+            format("a", 1)   => 1:13: Invalid function argument; The format string has no verb for this argument.
+            format("%y", 1)   => 1:8: Invalid function argument; The format verb "%y" is not supported.
+            formatlist("%s%s", [1], [1, 2])   => 1:1: Error in function call; The function "formatlist" failed: all lists must have the same length, but their lengths are [1, 2].
             coalesce(null, "")   => 1:1: Error in function call; The function "coalesce" failed: all arguments are null or empty.
-            one([1, 2])   => 1:5: Invalid function argument; This must be a list or set with one element or none.
-            jsondecode("")   => 1:12: Invalid function argument; This is not JSON: it is empty.
-            base64decode("!!!!")   => 1:14: Invalid function argument; This is not Base64.
+            one([1, 2])   => 1:5: Invalid function argument; The argument must be a list or set with at most one element.
+            jsondecode("")   => 1:12: Invalid function argument; Invalid JSON: the string is empty.
+            base64decode("!!!!")   => 1:14: Invalid function argument; The string is not valid Base64.
             cidrhost("10.0.0.0", 1)   => 1:10: Invalid function argument; This is not a network prefix such as "10.0.0.0/16".
             cidrhost("10.0.0.0/30", 9)   => 1:25: Invalid function argument; The prefix 10.0.0.0/30 has no host 9.
             cidrsubnet("10.0.0.0/30", 8, 1)   => 1:27: Invalid function argument; The prefix 10.0.0.0/30 cannot be made longer by 8 bits.
             cidrsubnet("10.0.0.0/16", 2, 4)   => 1:30: Invalid function argument; With 2 more bits there is no network 4.
-            file("../secret")   => 1:6: Invalid function argument; The path "../secret" leads out of the topology's folder. Write an absolute path for that.
+            file("../secret")   => 1:6: Invalid function argument; The path "../secret" is outside the topology directory. Use an absolute path instead.
             zipmap(["a"], [])   => 1:1: Error in function call; The function "zipmap" failed: there are 1 keys and 0 values.
-            parseint("z", 10)   => 1:10: Invalid function argument; This is not a whole number in base 10.
+            parseint("z", 10)   => 1:10: Invalid function argument; The string is not a whole number in base 10.
             one(null)   => 1:5: Invalid function argument; The argument "list" must not be null.
-            sensitive("x")   => 1:1: Secret in the topology; What is to be sensitive here stands in the topology's files, or in a variable that is not sensitive. Plans keep both, so it would be no secret. Give it as a variable with sensitive = true, or read it with sensitive(file("...")).
-            sensitive(upper("${1}${[for x in ["y"] : x][0]}"))   => 1:1: Secret in the topology; What is to be sensitive here stands in the topology's files, or in a variable that is not sensitive. Plans keep both, so it would be no secret. Give it as a variable with sensitive = true, or read it with sensitive(file("...")).
-            timestamp()   => 1:1: Call to unknown function; The function "timestamp" is left out on purpose. Its result would be another one each time, so that no two plans were the same. Use plantimestamp(), which a saved plan keeps.
-            core::uuid()   => 1:1: Call to unknown function; The function "uuid" is left out on purpose. Its result would be another one each time, so that no two plans were the same. Use uuidv5("dns", name) for an id that belongs to a name.
-            templatestring("a", {})   => 1:16: Invalid function argument; The template must be a reference, such as local.greeting. A template that is written out here is filled in by itself.
-            sensitive()   => 1:1: Wrong number of function arguments; The function "sensitive" takes one argument, and here are 0.
-            try()   => 1:1: Not enough function arguments; The function "try" needs at least one expression.
-            merge({a = 1}, [1])   => 1:16: Invalid function argument; The argument "maps" must be an object, and this is a list.
-            length(5)   => 1:8: Invalid function argument; The argument "value" must be a list, a set, an object or a string, and this is a number.
+            sensitive("x")   => 1:1: Secret in the topology; This value comes from the topology's files or from a variable that is not sensitive. Plans store both in plain text, so the value would not stay secret. Pass it as a variable with sensitive = true, or read it with sensitive(file("...")).
+            sensitive(upper("${1}${[for x in ["y"] : x][0]}"))   => 1:1: Secret in the topology; This value comes from the topology's files or from a variable that is not sensitive. Plans store both in plain text, so the value would not stay secret. Pass it as a variable with sensitive = true, or read it with sensitive(file("...")).
+            timestamp()   => 1:1: Call to unknown function; The function "timestamp" is intentionally not supported. It returns a different result on every call, so no two plans would be the same. Use plantimestamp(), whose result is stored in a saved plan.
+            core::uuid()   => 1:1: Call to unknown function; The function "uuid" is intentionally not supported. It returns a different result on every call, so no two plans would be the same. Use uuidv5("dns", name) to derive an ID from a name.
+            templatestring("a", {})   => 1:16: Invalid function argument; The template must be a reference, such as local.greeting. A literal template is rendered without this function.
+            sensitive()   => 1:1: Wrong number of function arguments; The function "sensitive" takes 1 argument, but the call has 0.
+            try()   => 1:1: Not enough function arguments; The function "try" requires at least one argument.
+            merge({a = 1}, [1])   => 1:16: Invalid function argument; The argument "maps" must be an object, but it is a list.
+            length(5)   => 1:8: Invalid function argument; The argument "value" must be a list, a set, an object or a string, but it is a number.
             1e3000   => 1:1: Number out of range; Numbers may have up to 1000 digits and exponents up to 1000.
-            jsondecode("{")   => 1:12: Invalid function argument; This is not JSON: Unexpected end-of-input: expected close marker for Object.
+            jsondecode("{")   => 1:12: Invalid function argument; Invalid JSON: Unexpected end-of-input: expected close marker for Object.
             """);
     }
 
     @ParameterizedTest
     @MethodSource("single")
-    void an_expression_without_value_is_explained_at_its_place(String expression, String problem) {
+    void reports_an_evaluation_error_at_its_location(String expression, String problem) {
         assertThat(Language.plain().problems(expression)).isEqualTo(problem);
     }
 
@@ -122,7 +122,7 @@ class RejectionTest {
 
     @ParameterizedTest
     @MethodSource("several")
-    void all_problems_of_an_expression_are_reported_together(String expression, String problems) {
+    void reports_all_errors_of_an_expression_together(String expression, String problems) {
         assertThat(Language.plain().problems(expression).lines().map(line -> line.replaceFirst(";.*", "")))
                 .containsExactlyElementsOf(List.of(problems.split(" and ")));
     }

@@ -7,13 +7,13 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Expressions have the values that Terraform gives them, and files are refused where it refuses them, except where skep
- * differs on purpose. Terraform's side is recorded; {@link TerraformTest} keeps the record true.
+ * Checks that skep evaluates expressions and rejects files as Terraform does, except for intentional differences.
+ * Terraform's results are recorded in the corpus, which {@link TerraformTest} verifies.
  */
 class ConsoleTest {
 
     @Test
-    void an_expression_has_the_value_that_terraform_gives_it() {
+    void expressions_evaluate_as_in_terraform() {
         List<Corpus.Entry> entries = Corpus.same("console.txt");
 
         assertThat(entries).hasSizeGreaterThan(1400);
@@ -21,7 +21,7 @@ class ConsoleTest {
     }
 
     @Test
-    void an_expression_that_differs_on_purpose_has_its_own_value() {
+    void intentionally_different_expressions_have_their_documented_values() {
         List<Corpus.Entry> entries = Corpus.different("differences.txt");
 
         assertThat(entries)
@@ -31,7 +31,7 @@ class ConsoleTest {
     }
 
     @Test
-    void a_file_is_refused_at_the_line_where_terraform_refuses_it() {
+    void rejects_a_file_at_the_same_line_as_terraform() {
         List<Corpus.Entry> entries = Corpus.same("files.txt");
 
         assertThat(entries).hasSizeGreaterThan(250);
@@ -39,7 +39,7 @@ class ConsoleTest {
     }
 
     @Test
-    void a_file_that_is_taken_differently_on_purpose_stays_so() {
+    void intentionally_different_files_have_their_documented_results() {
         List<Corpus.Entry> entries = Corpus.different("files-differences.txt");
 
         assertThat(entries)
@@ -51,7 +51,7 @@ class ConsoleTest {
     private static void check(List<Corpus.Entry> entries, UnaryOperator<String> skep) {
         List<String> wrong = entries.stream()
                 .filter(entry -> !skep.apply(entry.expression()).equals(entry.skep()))
-                .map(entry -> entry.expression() + " gives " + skep.apply(entry.expression()) + ", not " + entry.skep())
+                .map(entry -> entry.expression() + " evaluates to " + skep.apply(entry.expression()) + ", expected " + entry.skep())
                 .toList();
         assertThat(wrong).isEmpty();
     }

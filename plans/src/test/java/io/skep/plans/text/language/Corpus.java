@@ -18,19 +18,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The expressions both Terraform and skep are asked for, and the files they read. */
+/** The expressions and files that are evaluated by both Terraform and skep, and the data files they read. */
 final class Corpus {
 
     static final String ERROR = "(error)";
     static final String STATIC = "(static)";
     private static final String ARROW = "   => ";
 
-    /** An expression, what Terraform makes of it and what skep does, and why the two differ where they do. */
+    /** An expression, its result in Terraform and in skep, and the reason if the two differ. */
     record Entry(String expression, String terraform, String skep, String reason) {}
 
     private Corpus() {}
 
-    /** What both agree on. */
+    /** Loads entries on which Terraform and skep agree. */
     static List<Entry> same(String resource) {
         return lines(resource).stream()
                 .filter(line -> line.contains(ARROW))
@@ -43,7 +43,7 @@ final class Corpus {
                 .toList();
     }
 
-    /** Where skep differs on purpose. */
+    /** Loads entries on which skep intentionally differs. */
     static List<Entry> different(String resource) {
         List<Entry> entries = new ArrayList<>();
         String reason = "";
@@ -63,7 +63,7 @@ final class Corpus {
         return entries;
     }
 
-    /** The JSON of an expression's value, or {@link #ERROR}. */
+    /** Returns the value of an expression as JSON, or {@link #ERROR}. */
     static String evaluated(String expression) {
         Diagnostics problems = new Diagnostics();
         return HclSyntax.parseExpression(new SourceFile("console", "jsonencode(" + expression + ")"), problems)
@@ -72,7 +72,7 @@ final class Corpus {
                 .orElse(ERROR);
     }
 
-    /** The line of the first error in a file that is written with ¶ for a line break, or {@code ok}. */
+    /** Returns the line of the first error in a file, or {@code ok}. In the file's text, ¶ stands for a line break. */
     static String firstErrorLine(String file) {
         Diagnostics problems = new Diagnostics();
         HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each argument of each function may be a secret, or not known yet, and nothing of that gets lost. */
+/** Checks that every function propagates a sensitive or unknown value in each argument position. */
 class EveryFunctionTest {
 
     private static final String SAMPLES = """
@@ -62,7 +62,7 @@ class EveryFunctionTest {
             Functions.in(Corpus.files(), InstantSource.fixed(Instant.parse("2026-11-21T10:00:00Z")));
     private static final Map<String, Value> NAMES = Map.of("template", Values.text("x is ${x}"));
 
-    /** What these give says nothing of their argument, or is meant to say it. */
+    /** Functions whose result reveals nothing about the argument, or is meant to reveal it. */
     private static final Set<String> OPEN = Set.of("can", "issensitive", "nonsensitive");
 
     private static List<FunctionCall> calls() {
@@ -70,7 +70,7 @@ class EveryFunctionTest {
         return all.children().stream().map(FunctionCall.class::cast).toList();
     }
 
-    /** A call with one of its arguments replaced by the name {@code hidden}, and what that argument was. */
+    /** A call with one argument replaced by the name {@code hidden}, and the original argument. */
     record Hiding(String function, String text, Expression argument) {
         @Override
         public String toString() {
@@ -93,15 +93,15 @@ class EveryFunctionTest {
     }
 
     @Test
-    void there_is_a_sample_of_every_function() {
-        // What asks the world outside has tests of its own, and takes no secret.
+    void every_function_has_a_sample_call() {
+        // environment and program have their own tests and reject sensitive arguments.
         assertThat(Stream.concat(calls().stream().map(FunctionCall::name), Stream.of("environment", "program")))
                 .containsExactlyInAnyOrderElementsOf(new Evaluator(FUNCTIONS).functionNames());
     }
 
     @ParameterizedTest
     @MethodSource("hidings")
-    void a_secret_argument_makes_a_secret_that_can_be_computed_again(Hiding hiding) {
+    void a_sensitive_argument_yields_a_recomputable_secret(Hiding hiding) {
         Value clear = value(hiding.argument, Map.of());
         Secret secret = new Secret(clear, new Source("var.hidden", Entries.NONE));
 
@@ -119,7 +119,7 @@ class EveryFunctionTest {
 
     @ParameterizedTest
     @MethodSource("hidings")
-    void an_argument_that_is_not_known_makes_a_value_that_is_computed_later(Hiding hiding) {
+    void an_unknown_argument_yields_a_deferred_value(Hiding hiding) {
         Value clear = value(hiding.argument, Map.of());
         Later later = new Later(
                 new Source("host.a.address", Entries.NONE), new TreeSet<>(Set.of(new Origin("host.a", "address"))));

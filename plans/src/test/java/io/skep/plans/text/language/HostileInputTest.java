@@ -35,8 +35,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.JacksonException;
 
 /**
- * Whatever a file says, reading and evaluating it ends, in diagnostics at worst. {@code ./dev soak} tries a million
- * inputs; a failure names the number of the input, which makes it again. The limits of time are there so that a hang fails; that of memory is the build's.
+ * Checks that parsing and evaluating any input terminates, with diagnostics at worst. {@code ./dev soak} tries a
+ * million inputs, and a failure prints the seed that reproduces its input. The timeouts turn a hang into a failure; the
+ * build sets the memory limit.
  */
 @Tag("soak")
 @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
@@ -62,15 +63,15 @@ class HostileInputTest {
             Entries.of(Map.of("a", Values.number(1), "b", Values.text("text"), "x", Entries.NONE))));
 
     @Test
-    void the_heap_is_small_enough_for_a_bomb_to_burst_it() {
+    void the_heap_is_small_enough_to_expose_excessive_allocation() {
         assertThat(Runtime.getRuntime().maxMemory())
-                .as("the build runs these tests with -Xmx400m; give your JVM the same")
+                .as("the build runs these tests with -Xmx400m; pass the same flag to your JVM")
                 .isLessThanOrEqualTo(400L << 20);
     }
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
-    void no_input_gives_anything_but_values_and_diagnostics() {
+    void random_input_yields_only_values_and_diagnostics() {
         int inputs = Soak.size(20_000, 1_000_000);
         List<String> functions = List.copyOf(new Evaluator(FUNCTIONS).functionNames());
         for (int number = 0; number < inputs; number++) {
@@ -131,7 +132,7 @@ class HostileInputTest {
 
     @ParameterizedTest
     @MethodSource("bombs")
-    void a_bomb_in_hcl_goes_off_in_a_diagnostic_or_is_none(String text) {
+    void pathological_hcl_yields_a_value_or_a_diagnostic(String text) {
         tried("t.hcl", text);
     }
 
@@ -166,7 +167,7 @@ class HostileInputTest {
 
     @ParameterizedTest
     @MethodSource("dataBombs")
-    void a_bomb_in_yaml_or_json_goes_off_in_a_diagnostic_or_is_none(String text) {
+    void pathological_yaml_or_json_yields_a_value_or_a_diagnostic(String text) {
         tried("t.yaml", text);
         tried("t.json", text);
     }

@@ -3,7 +3,7 @@ package io.skep.plans.text.language;
 import java.util.List;
 import java.util.Random;
 
-/** Makes texts that look like topologies, and spoils them; the same seed makes the same texts. */
+/** Generates random texts that resemble topologies and then corrupts them. The same seed produces the same texts. */
 final class Inputs {
 
     private static final List<String> NAMES =
@@ -83,7 +83,7 @@ final class Inputs {
         this.functions = functions;
     }
 
-    /** An HCL file, mostly a right one. */
+    /** Generates an HCL file that is mostly valid. */
     String hcl() {
         StringBuilder text = new StringBuilder();
         int items = 1 + random.nextInt(4);
@@ -93,12 +93,12 @@ final class Inputs {
         return spoiled(text.toString());
     }
 
-    /** A JSON file whose strings hold expressions. */
+    /** Generates a JSON file whose strings contain expressions. */
     String json() {
         return spoiled("{" + "\"a\": " + json(3) + ", \"host\": {\"x\": " + json(3) + "}, \"//\": " + json(1) + "}");
     }
 
-    /** A YAML file whose strings hold expressions. */
+    /** Generates a YAML file whose strings contain expressions. */
     String yaml() {
         return spoiled("a: " + yaml(3, "  ") + "\nhost:\n  x: " + yaml(3, "    ") + "\n");
     }

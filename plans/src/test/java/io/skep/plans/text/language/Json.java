@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.util.Map;
 
-/** Reads JSON that another program wrote, with the language's own function. */
+/** Parses JSON output of another program with skep's own {@code jsondecode} function. */
 final class Json {
     private Json() {}
 

@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The guide to the language says what is so. */
+/** Checks that the language guide matches the implementation. */
 class LanguageGuideTest {
 
     private static final Pattern FUNCTION = Pattern.compile("^\\| `([a-z0-9]+)\\(", Pattern.MULTILINE);
 
     @Test
-    void the_guide_lists_exactly_the_functions_there_are() throws IOException {
+    void the_guide_lists_exactly_the_available_functions() throws IOException {
         String functions = Stream.of(guide().split("\n## "))
                 .filter(section -> section.startsWith("Functions"))
                 .findFirst()
@@ -35,7 +35,7 @@ class LanguageGuideTest {
     }
 
     @Test
-    void the_guide_lists_every_difference_that_the_record_has() throws IOException {
+    void the_guide_lists_every_difference_in_the_corpus() throws IOException {
         String guide = guide();
 
         assertThat(Stream.concat(

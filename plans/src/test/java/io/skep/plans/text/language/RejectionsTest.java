@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every rejection of the syntax, with its place and nothing that only follows from it. */
+/** Checks the summary and location of every syntax error, and that no follow-on errors are reported. */
 class RejectionsTest {
 
     private static final String ARROW = "   => ";
@@ -26,7 +26,7 @@ class RejectionsTest {
 
     @ParameterizedTest
     @MethodSource("rejected")
-    void a_file_is_refused_at_the_place_of_the_mistake(String file, String places) {
+    void reports_a_syntax_error_at_its_location(String file, String places) {
         Diagnostics problems = new Diagnostics();
         HclSyntax.parseHcl(new SourceFile("t.hcl", file.replace('¶', '\n')), problems);
 

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Asks the {@code terraform} on the PATH, and compares what it says with the record that {@link ConsoleTest} goes by. Where
- * there is none, or another version, the test says so on its output and counts as skipped: it claims no more.
+ * Runs the {@code terraform} on the PATH and compares its results with the corpus that {@link ConsoleTest} uses. If
+ * Terraform is missing or has another version, the tests print a notice and are skipped.
  */
 class TerraformTest {
 
@@ -36,7 +36,7 @@ class TerraformTest {
     Path folder;
 
     @Test
-    void the_record_of_expressions_is_what_terraform_says() throws Exception {
+    void recorded_expression_results_match_terraform() throws Exception {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.same("console.txt"));
         all.addAll(Corpus.different("differences.txt"));
         assertThat(all).isNotEmpty();
@@ -59,7 +59,7 @@ class TerraformTest {
     }
 
     @Test
-    void the_record_of_files_is_what_terraform_says() throws Exception {
+    void recorded_file_results_match_terraform() throws Exception {
         List<Corpus.Entry> all = new ArrayList<>(Corpus.same("files.txt"));
         all.addAll(Corpus.different("files-differences.txt"));
         assertThat(all).isNotEmpty();
@@ -91,7 +91,7 @@ class TerraformTest {
         return answer.startsWith("(") && !answer.equals(Corpus.ERROR) && !answer.equals(Corpus.STATIC);
     }
 
-    /** All in one line and one process: the console of a pipe shows its last result only. */
+    /** Evaluates a batch as one expression in one process, because a piped console prints only its last result. */
     private List<String> answers(List<Corpus.Entry> batch) throws Exception {
         String tried = String.join(
                 ", ",
@@ -112,9 +112,8 @@ class TerraformTest {
                 .anyMatch(path -> Files.isExecutable(Path.of(path, "terraform")));
         String version = there ? terraform("", "version").lines().findFirst().orElse("") : "no terraform on the PATH";
         boolean right = version.startsWith(VERSION);
-        System.out.println("TerraformTest: " + what
-                + (right ? " compared with " : " NOT compared with Terraform, only with the record of it: ") + version);
-        assumeTrue(right, "put " + VERSION + "x on the PATH to have the record compared with it");
+        System.out.println("TerraformTest: " + what + (right ? " compared with " : " NOT compared with Terraform, only with its recorded results: ") + version);
+        assumeTrue(right, "put " + VERSION + "x on the PATH to verify the recorded results");
     }
 
     private String terraform(String input, String... words) throws Exception {

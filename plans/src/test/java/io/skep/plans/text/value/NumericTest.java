@@ -28,7 +28,7 @@ final class NumericTest {
         "123456789012345678901234567890.10,123456789012345678901234567890.1",
         "1e-3,0.001"
     })
-    void a_number_is_the_same_however_it_is_written(String written, String plain) {
+    void equal_numbers_are_equal_in_any_notation(String written, String plain) {
         Numeric spelled = Numeric.spelled(written);
         Numeric made = new Numeric(new BigDecimal(written));
         assertThat(spelled).isEqualTo(made).hasSameHashCodeAs(made).hasToString(plain);
@@ -39,14 +39,14 @@ final class NumericTest {
     @ParameterizedTest
     @ValueSource(
             longs = {0, 1, -1, 999_999_999_999_999_999L, 1_000_000_000_000_000_000L, Long.MAX_VALUE, Long.MIN_VALUE})
-    void a_long_is_the_number_it_spells(long number) {
+    void a_long_equals_its_parsed_text(long number) {
         assertThat(Numeric.of(number))
                 .isEqualTo(new Numeric(BigDecimal.valueOf(number)))
                 .isEqualTo(Numeric.spelled(Long.toString(number)));
     }
 
     @Test
-    void whole_numbers_of_up_to_18_digits_are_told_apart_from_others() {
+    void only_integers_of_up_to_18_digits_convert_to_long() {
         assertThat(Numeric.spelled("5.0").whole()).hasValue(5);
         assertThat(Numeric.spelled("-999999999999999999").whole()).hasValue(-999_999_999_999_999_999L);
         assertThat(Numeric.spelled("5.1").whole()).isEmpty();
@@ -55,7 +55,7 @@ final class NumericTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " 1", "1_000", "ten", "0x10"})
-    void what_spells_no_number_is_refused(String text) {
+    void rejects_text_that_is_not_a_number(String text) {
         assertThatThrownBy(() -> Numeric.spelled(text)).isInstanceOf(NumberFormatException.class);
     }
 }

@@ -10,8 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * The topology's folder. A relative path begins there and may not lead out of it; {@code ~/} is the user's home folder;
- * a file anywhere else must be written with its absolute path.
+ * The topology directory, against which file functions resolve paths. A relative path must stay inside it, {@code ~/}
+ * is the user's home directory, and any other file needs an absolute path.
  */
 record BaseDirectory(Path path) {
 
@@ -19,7 +19,12 @@ record BaseDirectory(Path path) {
         path = path.toAbsolutePath().normalize();
     }
 
-    /** The file of a written path; fails with {@link io.skep.plans.hcl.codec.OperandException} about the first argument. */
+    /**
+     * Resolves a path.
+     *
+     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the path is invalid or escapes this
+     *     directory
+     */
     Path find(String written) {
         try {
             Path found = Path.of(expanded(written));
@@ -31,17 +36,17 @@ record BaseDirectory(Path path) {
                 return inside;
             }
         } catch (InvalidPathException notAPath) {
-            throw FunctionArguments.wrong(0, "This cannot be a path: " + notAPath.getReason() + ".");
+            throw FunctionArguments.wrong(0, "The path is invalid: " + notAPath.getReason() + ".");
         }
         throw FunctionArguments.wrong(
-                0, "The path \"" + written + "\" leads out of the topology's folder. Write an absolute path for that.");
+                0, "The path \"" + written + "\" is outside the topology directory. Use an absolute path instead.");
     }
 
-    /** The path with the home folder in the place of {@code ~}. */
+    /** Replaces a leading {@code ~} with the user's home directory. */
     static String expanded(String written) {
         if (!written.equals("~") && !written.startsWith("~/")) {
             if (written.startsWith("~")) {
-                throw FunctionArguments.wrong(0, "Only your own home folder, ~/, can be written with \"~\".");
+                throw FunctionArguments.wrong(0, "\"~\" can refer only to your own home directory, as in ~/.");
             }
             return written;
         }
@@ -49,28 +54,32 @@ record BaseDirectory(Path path) {
         return (home == null || home.isEmpty() ? System.getProperty("user.home") : home) + written.substring(1);
     }
 
-    /** The bytes of a file; fails with {@link io.skep.plans.hcl.codec.OperandException} about the first argument. */
+    /**
+     * Reads the bytes of a file.
+     *
+     * @throws io.skep.plans.hcl.codec.OperandException about the first argument if the file cannot be read
+     */
     byte[] read(String written) {
         Path file = find(written);
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                throw FunctionArguments.wrong(0, "\"" + written + "\" is not a file.");
+                throw FunctionArguments.wrong(0, "\"" + written + "\" is not a regular file.");
             }
             ValueLimits.text(Files.size(file));
             return UserFiles.bytes(file);
         } catch (NoSuchFileException missing) {
-            throw FunctionArguments.wrong(0, "There is no file \"" + written + "\" (" + file + ").");
+            throw FunctionArguments.wrong(0, "File \"" + written + "\" does not exist (" + file + ").");
         } catch (IOException failure) {
-            throw FunctionArguments.wrong(0, "The file \"" + written + "\" cannot be read: " + failure.getMessage() + ".");
+            throw FunctionArguments.wrong(0, "Cannot read file \"" + written + "\": " + failure.getMessage() + ".");
         }
     }
 
-    /** The text of a file. */
+    /** Reads a file as UTF-8 text. */
     String text(String written) {
         try {
             return UserFiles.decode(read(written));
         } catch (CharacterCodingException notText) {
-            throw FunctionArguments.wrong(0, "This file is not UTF-8 text. Use filebase64 for other files.");
+            throw FunctionArguments.wrong(0, "The file is not UTF-8 text. Use filebase64 to read binary files.");
         }
     }
 }

@@ -11,7 +11,7 @@ import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
 import java.util.List;
 
-/** Choosing among values. */
+/** Functions that choose among values or combine booleans: {@code coalesce}, {@code alltrue} and their variants. */
 final class ChoiceFunctions {
 
     static final List<Function> ALL = List.of(
@@ -24,7 +24,7 @@ final class ChoiceFunctions {
 
     private static Value firstPresent(FunctionArguments with) {
         List<Value> unified =
-                Unification.all(with.values()).orElseThrow(() -> with.failed("the arguments must have one type."));
+                Unification.all(with.values()).orElseThrow(() -> with.failed("all arguments must have the same type."));
         return unified.stream()
                 .filter(value -> !(value instanceof Value.Nothing) && !value.equals(new Text("")))
                 .findFirst()

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Conversions between types. */
+/** Type conversion functions, such as {@code tostring} and {@code tolist}. */
 final class ConversionFunctions {
 
     static final List<Function> ALL = List.of(
@@ -50,13 +50,12 @@ final class ConversionFunctions {
         if (converted.isEmpty()) {
             throw FunctionArguments.wrong(
                     0,
-                    "This cannot be made " + wanted + ": it is " + ValuePrinter.kind(value)
-                            + (value instanceof Value.Text ? ", " + ValuePrinter.brief(value) : "") + ".");
+                    "Cannot convert the value to " + wanted + ": it is " + ValuePrinter.kind(value) + (value instanceof Value.Text ? ", " + ValuePrinter.brief(value) : "") + ".");
         }
         return converted.get();
     }
 
-    /** Null of any type stays null. */
+    /** Converts the argument to a collection. Null stays null. */
     private static Value collection(FunctionArguments with, ParameterType kind, Function.Body body) {
         if (with.any(0) instanceof Value.Nothing) {
             return with.any(0);
@@ -66,7 +65,7 @@ final class ConversionFunctions {
     }
 
     private static List<Value> unified(List<Value> values) {
-        return Unification.all(values).orElseThrow(() -> FunctionArguments.wrong(0, "All elements must have one type."));
+        return Unification.all(values).orElseThrow(() -> FunctionArguments.wrong(0, "All elements must have the same type."));
     }
 
     private static Value map(FunctionArguments with) {

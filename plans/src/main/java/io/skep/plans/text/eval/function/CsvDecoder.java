@@ -11,7 +11,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads CSV (RFC 4180) into objects: the first record names the columns, and each further one gives an object. */
+/**
+ * Decodes CSV (RFC 4180) into a list of objects. The first record names the columns, and each later record becomes one
+ * object.
+ */
 final class CsvDecoder {
 
     private final String csv;
@@ -29,7 +32,7 @@ final class CsvDecoder {
     private Value objects() {
         skipBlankLines();
         if (at >= csv.length()) {
-            throw wrong("there is no line with the names of the columns");
+            throw wrong("the header line is missing");
         }
         List<String> names = record();
         if (new HashSet<>(names).size() < names.size()) {
@@ -47,7 +50,7 @@ final class CsvDecoder {
 
     private Value object(List<String> names, List<String> fields) {
         if (fields.size() != names.size()) {
-            throw wrong("this record has " + fields.size() + " fields, and there are " + names.size() + " columns");
+            throw wrong("the record has " + fields.size() + " fields, but the header has " + names.size() + " columns");
         }
         TreeMap<String, Value> entries = new TreeMap<>();
         for (int index = 0; index < names.size(); index++) {
@@ -78,7 +81,7 @@ final class CsvDecoder {
         int start = at;
         while (at < csv.length() && csv.charAt(at) != ',' && lineBreak() == 0) {
             if (csv.charAt(at) == '"') {
-                throw wrong("a quote stands inside a field that does not begin with one");
+                throw wrong("an unquoted field contains a quote");
             }
             at++;
         }
@@ -94,7 +97,7 @@ final class CsvDecoder {
             if (letter == '"' && !csv.startsWith("\"\"", at)) {
                 at++;
                 if (at < csv.length() && csv.charAt(at) != ',' && lineBreak() == 0) {
-                    throw wrong("after the closing quote of a field there is more");
+                    throw wrong("extra characters follow the closing quote of a field");
                 }
                 return field.toString();
             }
@@ -107,7 +110,7 @@ final class CsvDecoder {
         throw wrong("a quoted field has no closing quote");
     }
 
-    /** How many chars of line break stand here. */
+    /** Returns the length of the line break at the current position, or 0 if there is none. */
     private int lineBreak() {
         if (csv.startsWith("\r\n", at)) {
             return 2;
@@ -122,6 +125,6 @@ final class CsvDecoder {
     }
 
     private OperandException wrong(String what) {
-        return FunctionArguments.wrong(0, "This is not CSV: in line " + line + " " + what + ".");
+        return FunctionArguments.wrong(0, "Invalid CSV on line " + line + ": " + what + ".");
     }
 }

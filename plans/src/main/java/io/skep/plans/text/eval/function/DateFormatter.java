@@ -6,7 +6,10 @@ import java.time.format.TextStyle;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Writes a time by a pattern such as {@code YYYY-MM-DD'T'hh:mm:ssZ}, in English. Letters that mean nothing are refused. */
+/**
+ * Formats a timestamp in English according to a pattern such as {@code YYYY-MM-DD'T'hh:mm:ssZ}. Letters that are not
+ * format specifiers are rejected.
+ */
 final class DateFormatter {
 
     private final String pattern;
@@ -49,7 +52,7 @@ final class DateFormatter {
         return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
     }
 
-    /** Text in single quotes is itself; two of them are one. */
+    /** Appends text in single quotes literally and returns the position after it. Two single quotes stand for one. */
     private int quoted(int start) {
         int at = start + 1;
         while (at < pattern.length()) {
@@ -63,7 +66,7 @@ final class DateFormatter {
                 return at + 1;
             }
         }
-        throw FunctionArguments.wrong(0, "A single quote in the format is not closed.");
+        throw FunctionArguments.wrong(0, "The format has an unclosed single quote.");
     }
 
     private String part(String letters) {
@@ -72,8 +75,7 @@ final class DateFormatter {
                 .or(() -> zone(letters))
                 .orElseThrow(() -> FunctionArguments.wrong(
                         0,
-                        "The format has no part \"" + letters
-                                + "\". Put letters that stand for themselves in single quotes."));
+                        "\"" + letters + "\" is not a valid date format specifier. Put literal letters in single quotes."));
     }
 
     private Optional<String> date(String letters) {

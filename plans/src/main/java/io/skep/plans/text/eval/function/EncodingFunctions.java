@@ -22,7 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
-/** Encodings: Base64, JSON, YAML, CSV, URLs. */
+/** Functions that encode and decode Base64, JSON, YAML, CSV and URLs. */
 final class EncodingFunctions {
 
     static final List<Function> ALL = List.of(
@@ -65,7 +65,7 @@ final class EncodingFunctions {
         try (GZIPOutputStream zip = new GZIPOutputStream(zipped)) {
             zip.write(bytes);
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory cannot be written", impossible);
+            throw new UncheckedIOException("cannot compress in memory", impossible);
         }
         return zipped.toByteArray();
     }
@@ -78,9 +78,9 @@ final class EncodingFunctions {
             bytes.get(copy);
             return base64(copy);
         } catch (CharacterCodingException unmappable) {
-            throw FunctionArguments.wrong(0, "This text has characters that " + charset.name() + " cannot express.");
+            throw FunctionArguments.wrong(0, "The string contains characters that cannot be encoded in " + charset.name() + ".");
         } catch (UnsupportedOperationException readOnly) {
-            throw FunctionArguments.wrong(1, charset.name() + " can be read only.");
+            throw FunctionArguments.wrong(1, charset.name() + " is supported only for decoding.");
         }
     }
 
@@ -88,9 +88,9 @@ final class EncodingFunctions {
         try {
             return Charset.forName(with.text(1));
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            throw FunctionArguments.wrong(1, "There is no encoding of that name. Use one of IANA's, such as UTF-16LE.");
+            throw FunctionArguments.wrong(1, "The encoding is not supported. Use an IANA name, such as UTF-16LE.");
         } catch (IllegalArgumentException empty) {
-            throw FunctionArguments.wrong(1, "The name of an encoding is needed, such as UTF-16LE.");
+            throw FunctionArguments.wrong(1, "An encoding name is required, such as UTF-16LE.");
         }
     }
 
@@ -99,14 +99,14 @@ final class EncodingFunctions {
         try {
             if (written.length() % 4 != 0) {
                 throw FunctionArguments.wrong(
-                        0, "This is not Base64: its length must be a multiple of 4, filled up with \"=\".");
+                        0, "Invalid Base64: the length must be padded with \"=\" to a multiple of 4.");
             }
             byte[] bytes = Base64.getDecoder().decode(written);
             return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (IllegalArgumentException notBase64) {
-            throw FunctionArguments.wrong(0, "This is not Base64.");
+            throw FunctionArguments.wrong(0, "The string is not valid Base64.");
         } catch (CharacterCodingException notText) {
-            throw FunctionArguments.wrong(0, "What is encoded here is not " + charset.name() + " text.");
+            throw FunctionArguments.wrong(0, "The decoded data is not valid " + charset.name() + " text.");
         }
     }
 }

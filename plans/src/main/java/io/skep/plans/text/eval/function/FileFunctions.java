@@ -7,7 +7,7 @@ import io.skep.plans.text.value.Value.Text;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What is in files, see {@link BaseDirectory} for where they are. */
+/** Functions that read files. {@link BaseDirectory} defines how their paths are resolved. */
 final class FileFunctions {
 
     private final BaseDirectory folder;
@@ -45,7 +45,7 @@ final class FileFunctions {
         return folder.read(with.text(0));
     }
 
-    /** Whether the result of a function is not given by its arguments alone, so that a plan must keep it. */
+    /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */
     static boolean readsOutside(String name) {
         return name.startsWith("file")
                 || List.of("plantimestamp", "pathexpand", "abspath").contains(name);

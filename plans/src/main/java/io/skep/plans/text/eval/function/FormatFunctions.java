@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Formatting of values into strings. */
+/** The functions {@code format} and {@code formatlist}. */
 final class FormatFunctions {
 
     static final List<Function> ALL = List.of(
@@ -28,7 +28,9 @@ final class FormatFunctions {
 
     private FormatFunctions() {}
 
-    /** Formats once for each element of the lists, which must be equally long; other arguments stay the same. */
+    /**
+     * Formats once per element of the list arguments, which must have the same length. Other arguments are repeated.
+     */
     private static Value each(FunctionArguments with) {
         List<Value> given = with.values().subList(1, with.count());
         List<Optional<List<Value>>> lists = given.stream().map(Conversions::toList).toList();
@@ -38,7 +40,7 @@ final class FormatFunctions {
                 .distinct()
                 .toList();
         if (sizes.size() > 1) {
-            throw with.failed("the lists must be equally long, and they have " + sizes + " elements.");
+            throw with.failed("all lists must have the same length, but their lengths are " + sizes + ".");
         }
         int turns = sizes.isEmpty() ? 1 : sizes.getFirst();
         List<Value> texts = new ArrayList<>();

@@ -17,8 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fills in a format string: {@code %v %#v %s %q %d %b %o %x %X %e %E %f %g %G %t %%}, with flags {@code - + 0 #} and blank, width,
- * precision, and {@code %[2]s} for an argument by its number.
+ * Renders a format string. Supports the verbs {@code %v %#v %s %q %d %b %o %x %X %e %E %f %g %G %t %%}, the flags
+ * {@code - + 0 #} and space, width, precision, and explicit argument indexes such as {@code %[2]s}.
  */
 final class FormatString {
 
@@ -50,7 +50,7 @@ final class FormatString {
         }
         filled.append(format, done, format.length());
         if (used < values.size()) {
-            throw FunctionArguments.wrong(used + 1, "The format has no place for this argument.");
+            throw FunctionArguments.wrong(used + 1, "The format string has no verb for this argument.");
         }
         return filled.toString();
     }
@@ -58,17 +58,17 @@ final class FormatString {
     private String filled(Matcher verb) {
         String kind = verb.group(5);
         if (kind == null) {
-            throw FunctionArguments.wrong(0, "\"" + verb.group() + "\" in the format names no kind of value, such as %s.");
+            throw FunctionArguments.wrong(0, "\"" + verb.group() + "\" in the format string is an incomplete verb. Use a verb such as %s.");
         }
         if (kind.equals("%")) {
             if (verb.group().length() > 2) {
-                throw FunctionArguments.wrong(0, "\"%%\" in the format is a percent sign and nothing may stand within.");
+                throw FunctionArguments.wrong(0, "\"%%\" in the format string is a literal percent sign and takes no flags, width or precision.");
             }
             return "%";
         }
         int index = verb.group(4) == null ? next : small(verb.group(4)) - 1;
         if (index < 0 || index >= values.size()) {
-            throw FunctionArguments.wrong(0, "There is no argument for \"" + verb.group() + "\" in the format.");
+            throw FunctionArguments.wrong(0, "There is no argument for \"" + verb.group() + "\" in the format string.");
         }
         next = index + 1;
         used = Math.max(used, next);
@@ -110,7 +110,7 @@ final class FormatString {
                 scientific(number(value, index), precision < 0 ? 6 : precision).toUpperCase(Locale.ROOT);
             case 'g' -> shortest(number(value, index), precision);
             case 'G' -> shortest(number(value, index), precision).toUpperCase(Locale.ROOT);
-            default -> throw FunctionArguments.wrong(0, "The format has no kind of value \"%" + kind + "\".");
+            default -> throw FunctionArguments.wrong(0, "The format verb \"%" + kind + "\" is not supported.");
         };
     }
 
@@ -149,7 +149,7 @@ final class FormatString {
         };
     }
 
-    /** What the flag {@code #} adds: the prefix of the base, or the spelling of JSON. */
+    /** Applies the {@code #} flag, which adds the radix prefix or selects JSON notation. */
     private static String marked(char kind, String body, Value value) {
         String prefix = switch (kind) {
             case 'x' -> "0x";
@@ -164,7 +164,7 @@ final class FormatString {
         return body.startsWith("-") ? "-" + prefix + body.substring(1) : prefix + body;
     }
 
-    /** With an exponent where that is shorter, without trailing zeros. */
+    /** Formats a number without trailing zeros, using an exponent only if it is very large or very small. */
     private static String shortest(BigDecimal number, int precision) {
         if (number.signum() == 0) {
             return "0";
@@ -206,13 +206,13 @@ final class FormatString {
 
     private static OperandException unfit(int index, String wanted, Value value) {
         return FunctionArguments.wrong(
-                index + 1, "The format needs " + wanted + " here, and this is " + ValuePrinter.kind(value) + ".");
+                index + 1, "The format verb requires " + wanted + ", but the argument is " + ValuePrinter.kind(value) + ".");
     }
 
     private static int small(String digits) {
         int number = digits.length() > 5 ? Integer.MAX_VALUE : Integer.parseInt(digits);
         if (number > WIDEST) {
-            throw FunctionArguments.wrong(0, "The format has a number above " + WIDEST + ".");
+            throw FunctionArguments.wrong(0, "A width, precision or index in the format string is greater than " + WIDEST + ".");
         }
         return number;
     }

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One function of the language: its name, its parameters and what it does. Made in steps: {@code
- * Function.named("join").takes(TEXT, "separator").rest(LIST, "lists").gives(...)}.
+ * A built-in function: its name, parameters and implementation. Defined fluently, as in {@code
+ * Function.named("join").param(TEXT, "separator").varargs(LIST, "lists").implementedBy(...)}.
  */
 public final class Function {
 
-    /** What a function does with its converted arguments; fails with {@link OperandException}. */
+    /** Computes a function's result from its converted arguments, or throws {@link OperandException}. */
     @FunctionalInterface
     interface Body {
         Value result(FunctionArguments arguments);
@@ -52,13 +52,13 @@ public final class Function {
         return this;
     }
 
-    /** It hands elements of collections on as they are, so they may be unknown or secret. */
+    /** Marks the function as passing collection elements through unchanged, so they may be unknown or sensitive. */
     Function structural() {
         deep = _ -> false;
         return this;
     }
 
-    /** As {@link #structural}, except for these arguments. */
+    /** Marks the function as {@link #structural}, except for arguments that match the predicate. */
     Function structuralUnless(Predicate<List<Value>> looksInside) {
         deep = looksInside;
         return this;
@@ -73,17 +73,21 @@ public final class Function {
         return name;
     }
 
-    /** Whether it looks at the elements of these arguments, not only at the arguments themselves. */
+    /** Returns whether the function inspects the elements of these arguments, and not only the arguments themselves. */
     public boolean looksDeep(List<Value> arguments) {
         return deep.test(arguments);
     }
 
-    /** Whether some element of an argument is unknown or secret. */
+    /** Returns whether the argument or any element of it is unknown or sensitive. */
     static boolean opaqueInside(Value argument) {
         return OpaqueValues.hasLater(argument) || OpaqueValues.hasSecret(argument);
     }
 
-    /** The result for arguments it can look at; fails with {@link OperandException} about the argument by its number. */
+    /**
+     * Calls the function. Every value that it inspects must be known and unwrapped.
+     *
+     * @throws OperandException if the call fails, with the index of the invalid argument if there is one
+     */
     public Value call(List<Value> arguments) {
         count(arguments.size());
         List<Value> converted = new ArrayList<>();
@@ -97,29 +101,24 @@ public final class Function {
         if (index < parameters.size()) {
             return parameters.get(index);
         }
-        return Objects.requireNonNull(rest, "arguments were counted");
+        return Objects.requireNonNull(rest, "the argument count was already checked");
     }
 
     private void count(int given) {
         if (given < required) {
             throw OperandException.of(
                     "Not enough function arguments",
-                    "The function \"" + name + "\" needs "
-                            + (rest == null && required == parameters.size() ? "" : "at least ")
-                            + required + ", and here " + are(given) + ". The next is \""
-                            + parameters.get(given).name()
-                            + "\".");
+                    "The function \"" + name + "\" requires " + (rest == null && required == parameters.size() ? "" : "at least ") + are(required) + ", but the call has " + given + ". The first missing argument is \"" + parameters.get(given).name() + "\".");
         }
         if (rest == null && given > parameters.size()) {
             throw OperandException.at(
                     parameters.size(),
                     "Too many function arguments",
-                    "The function \"" + name + "\" takes " + (required == parameters.size() ? "" : "up to ")
-                            + parameters.size() + ", and here " + are(given) + ".");
+                    "The function \"" + name + "\" takes " + (required == parameters.size() ? "" : "at most ") + are(parameters.size()) + ", but the call has " + given + ".");
         }
     }
 
     private static String are(int count) {
-        return count == 1 ? "is 1" : "are " + count;
+        return count == 1 ? "1 argument" : count + " arguments";
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The arguments of one call, converted to what the parameters take. Counted from 0. */
+/** The arguments of one call, converted to the parameter types. Indexes are zero-based. */
 record FunctionArguments(String function, List<Value> values) {
 
     static Value converted(FunctionParameter parameter, Value value, int index) {
@@ -33,8 +33,7 @@ record FunctionArguments(String function, List<Value> values) {
         if (converted.isEmpty()) {
             throw wrong(
                     index,
-                    "The argument \"" + parameter.name() + "\" must be "
-                            + parameter.kind().words() + ", and this is " + found(value) + ".");
+                    "The argument \"" + parameter.name() + "\" must be " + parameter.kind().words() + ", but it is " + found(value) + ".");
         }
         return converted.get();
     }
@@ -43,7 +42,7 @@ record FunctionArguments(String function, List<Value> values) {
         return OperandException.at(index, "Invalid function argument", detail);
     }
 
-    /** The call as a whole cannot be carried out. */
+    /** Creates an exception for a call that fails as a whole, rather than because of one argument. */
     OperandException failed(String why) {
         return OperandException.of("Error in function call", "The function \"" + function + "\" failed: " + why);
     }
@@ -68,7 +67,7 @@ record FunctionArguments(String function, List<Value> values) {
         try {
             return number(index).intValueExact();
         } catch (ArithmeticException tooLarge) {
-            throw wrong(index, "This number is too large here.");
+            throw wrong(index, "The number is too large for this argument.");
         }
     }
 
@@ -80,7 +79,7 @@ record FunctionArguments(String function, List<Value> values) {
         return values.get(index) instanceof Entries(var entries) ? entries : Entries.NONE.entries();
     }
 
-    /** The elements of a list as strings. */
+    /** Returns the elements of a list argument as strings. */
     List<String> texts(int index) {
         return list(index).stream().map(item -> textOf(item, index)).toList();
     }
@@ -88,7 +87,7 @@ record FunctionArguments(String function, List<Value> values) {
     private static String textOf(Value item, int index) {
         return Conversions.toText(item)
                 .orElseThrow(
-                        () -> wrong(index, "The elements must be strings, and one is " + ValuePrinter.kind(item) + "."))
+                        () -> wrong(index, "The elements must be strings, but one is " + ValuePrinter.kind(item) + "."))
                 .text();
     }
 

@@ -1,4 +1,4 @@
 package io.skep.plans.text.eval.function;
 
-/** A parameter of a function. */
+/** The name and type of a function parameter. */
 record FunctionParameter(String name, ParameterType kind) {}

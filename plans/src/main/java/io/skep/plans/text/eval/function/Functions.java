@@ -12,9 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All functions of the language but those that are the evaluator's own: try, can, sensitive, nonsensitive, issensitive,
- * templatefile, templatestring, environment
- * and program.
+ * The registry of built-in functions. It excludes those that the evaluator implements itself: try, can, sensitive,
+ * nonsensitive, issensitive, templatefile, templatestring, environment and program.
  */
 public final class Functions {
 
@@ -29,20 +28,21 @@ public final class Functions {
     }
 
     /**
-     * The functions of the language.
+     * Creates the built-in functions.
      *
-     * @param folder where relative paths of {@code file} and its like begin, and which they may not leave
+     * @param folder the directory against which {@code file} and similar functions resolve relative paths, and which
+     *     those paths must stay inside
      */
     public static Functions in(Path folder) {
         return in(folder, InstantSource.system());
     }
 
-    /** The same, for a topology that may ask for what is outside of it. */
+    /** Creates the built-in functions for a topology that may read environment variables and run programs. */
     public static Functions in(Path folder, Outside outside) {
         return new Functions(in(folder).families, outside);
     }
 
-    /** The same, with {@code plantimestamp} from this clock, which is asked at most once. */
+    /** Creates the built-in functions with the clock for {@code plantimestamp}, which is read at most once. */
     public static Functions in(Path folder, InstantSource clock) {
         BaseDirectory files = new BaseDirectory(folder);
         return new Functions(
@@ -65,7 +65,7 @@ public final class Functions {
                 Outside.NONE);
     }
 
-    /** Whom {@code environment} and {@code program} ask. */
+    /** Returns the provider behind {@code environment} and {@code program}. */
     public Outside outside() {
         return outside;
     }
@@ -74,7 +74,7 @@ public final class Functions {
         return Optional.ofNullable(byName().get(name));
     }
 
-    /** Whether the result of a function is not given by its arguments alone, so that a plan must keep it. */
+    /** Returns whether a function's result depends on more than its arguments, so that a plan must store it. */
     public static boolean readsOutside(String name) {
         return FileFunctions.readsOutside(name);
     }
@@ -83,7 +83,10 @@ public final class Functions {
         return Collections.unmodifiableSet(byName().keySet());
     }
 
-    /** Made when the first one is called: the making takes longer than reading a small topology that calls none. */
+    /**
+     * Builds the index on first use, because building it takes longer than reading a small topology that calls no
+     * function.
+     */
     private synchronized Map<String, Function> byName() {
         Map<String, Function> made = byName;
         if (made == null) {

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Digests, and names made from them (RFC 9562, section 5.5). */
+/** Hash functions, and name-based UUIDs (RFC 9562, section 5.5). */
 final class HashFunctions {
 
-    /** The name spaces that RFC 9562 lists in section 6.6. */
+    /** The namespaces listed in RFC 9562, section 6.6. */
     private static final Map<String, String> NAME_SPACES = Map.of(
             "dns", "6ba7b810-9dad-11d1-80b4-00c04fd430c8",
             "url", "6ba7b811-9dad-11d1-80b4-00c04fd430c8",
@@ -54,7 +54,7 @@ final class HashFunctions {
         try {
             return MessageDigest.getInstance(algorithm).digest(bytes);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no " + algorithm, missing);
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
         }
     }
 
@@ -78,8 +78,8 @@ final class HashFunctions {
                 return space;
             }
         } catch (IllegalArgumentException notAnId) {
-            throw FunctionArguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
+            throw FunctionArguments.wrong(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
         }
-        throw FunctionArguments.wrong(0, "This is neither a UUID nor one of dns, url, oid and x500.");
+        throw FunctionArguments.wrong(0, "The namespace must be a UUID or one of dns, url, oid and x500.");
     }
 }

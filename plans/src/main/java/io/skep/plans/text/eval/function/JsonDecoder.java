@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Reads JSON into values. */
+/** Decodes JSON text into values. */
 public final class JsonDecoder {
 
     private JsonDecoder() {}
@@ -27,19 +27,19 @@ public final class JsonDecoder {
         try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
-                throw FunctionArguments.wrong(0, "This is not JSON: it is empty.");
+                throw FunctionArguments.wrong(0, "Invalid JSON: the string is empty.");
             }
             Value value = value(parser, first);
             if (parser.nextToken() != null) {
-                throw FunctionArguments.wrong(0, "This is not JSON: something follows the value.");
+                throw FunctionArguments.wrong(0, "Invalid JSON: extra content follows the value.");
             }
             return value;
         } catch (JacksonException wrong) {
-            throw FunctionArguments.wrong(0, "This is not JSON: " + firstSentence(wrong.getOriginalMessage()) + ".");
+            throw FunctionArguments.wrong(0, "Invalid JSON: " + firstSentence(wrong.getOriginalMessage()) + ".");
         }
     }
 
-    /** What follows in parentheses is about the parser, not about the text. */
+    /** Removes the parenthesized remainder of a Jackson message, which describes the parser rather than the input. */
     private static String firstSentence(String message) {
         int end = message.indexOf(" (");
         return end < 0 ? message : message.substring(0, end);
@@ -55,11 +55,11 @@ public final class JsonDecoder {
             case VALUE_FALSE -> new Bool(false);
             case VALUE_NULL -> Value.NOTHING;
             case END_OBJECT, END_ARRAY, PROPERTY_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
-                throw new IllegalStateException("no value begins with " + token);
+                throw new IllegalStateException("unexpected token at the start of a value: " + token);
         };
     }
 
-    /** Half of a surrogate pair is no character and becomes the replacement character. */
+    /** Replaces each unpaired surrogate with the Unicode replacement character. */
     private static String paired(String text) {
         boolean whole = text.chars().noneMatch(letter -> Character.isSurrogate((char) letter));
         return whole
@@ -75,7 +75,7 @@ public final class JsonDecoder {
     private static Value number(JsonParser parser) {
         BigDecimal number = parser.getDecimalValue();
         if (!Conversions.fits(number)) {
-            throw FunctionArguments.wrong(0, "A number in this JSON has too many digits.");
+            throw FunctionArguments.wrong(0, "A number in the JSON has too many digits.");
         }
         return new Numeric(number);
     }

@@ -23,7 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Lists. */
+/** Functions that operate on lists. */
 final class ListFunctions {
 
     private static final int LONGEST_RANGE = 1024;
@@ -89,14 +89,13 @@ final class ListFunctions {
             case Numeric _, Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
                 throw FunctionArguments.wrong(
                         0,
-                        "The argument \"value\" must be a list, a set, an object or a string, and this is "
-                                + ValuePrinter.kind(with.any(0)) + ".");
+                        "The argument \"value\" must be a list, a set, an object or a string, but it is " + ValuePrinter.kind(with.any(0)) + ".");
         };
     }
 
     private static Value joined(FunctionArguments with) {
         if (with.count() == 0) {
-            throw with.failed("at least one list is needed.");
+            throw with.failed("at least one list is required.");
         }
         List<Value> joined = new ArrayList<>();
         for (int index = 0; index < with.count(); index++) {
@@ -119,7 +118,7 @@ final class ListFunctions {
         return Values.number(position);
     }
 
-    /** Whether flattening would have to look into something opaque. */
+    /** Returns whether flattening would have to inspect an unknown or sensitive value. */
     private static boolean opaqueList(Value value) {
         return Conversions.toList(value)
                 .map(items -> items.stream().anyMatch(ListFunctions::opaqueList))
@@ -136,11 +135,11 @@ final class ListFunctions {
         return new Items(flat);
     }
 
-    /** Goes round: the element after the last is the first. */
+    /** Returns the element at an index, wrapping around at both ends of the list. */
     private static Value element(FunctionArguments with) {
         List<Value> list = with.list(0);
         if (list.isEmpty()) {
-            throw FunctionArguments.wrong(0, "An empty list has no elements.");
+            throw FunctionArguments.wrong(0, "The list must not be empty.");
         }
         return list.get(Math.floorMod(with.whole(1), list.size()));
     }
@@ -150,10 +149,10 @@ final class ListFunctions {
         int start = with.whole(1);
         int end = with.whole(2);
         if (start < 0 || start > end) {
-            throw FunctionArguments.wrong(1, "The start must not be negative nor behind the end.");
+            throw FunctionArguments.wrong(1, "The start index must not be negative or greater than the end index.");
         }
         if (end > list.size()) {
-            throw FunctionArguments.wrong(2, "The end must not be behind the end of the list, which is " + list.size() + ".");
+            throw FunctionArguments.wrong(2, "The end index must not be greater than the length of the list, which is " + list.size() + ".");
         }
         return new Items(list.subList(start, end));
     }
@@ -187,12 +186,12 @@ final class ListFunctions {
     private static Value one(FunctionArguments with) {
         List<Value> list = with.list(0);
         if (list.size() > 1) {
-            throw FunctionArguments.wrong(0, "This must be a list or set with one element or none.");
+            throw FunctionArguments.wrong(0, "The argument must be a list or set with at most one element.");
         }
         return list.isEmpty() ? Value.NOTHING : list.getFirst();
     }
 
-    /** Those values whose key, which stands at the same place, is among those searched for. */
+    /** Returns the values whose key, at the same index in the list of keys, is in the search set. */
     private static Value matching(FunctionArguments with) {
         List<Value> values = with.list(0);
         if (values.size() != with.list(1).size()) {
@@ -202,7 +201,7 @@ final class ListFunctions {
         List<Value> both = new ArrayList<>(with.list(1));
         both.addAll(with.list(2));
         List<Value> unified =
-                Unification.all(both).orElseThrow(() -> FunctionArguments.wrong(2, "These must have the type of the keys."));
+                Unification.all(both).orElseThrow(() -> FunctionArguments.wrong(2, "The search set must have the same element type as the keys."));
         Set<Value> searched = Set.copyOf(unified.subList(values.size(), unified.size()));
         List<Value> found = new ArrayList<>();
         for (int index = 0; index < values.size(); index++) {
@@ -215,7 +214,7 @@ final class ListFunctions {
 
     private static Value sum(FunctionArguments with) {
         if (with.list(0).isEmpty()) {
-            throw FunctionArguments.wrong(0, "An empty list has no sum.");
+            throw FunctionArguments.wrong(0, "Cannot sum an empty list.");
         }
         BigDecimal sum = BigDecimal.ZERO;
         for (Value item : with.list(0)) {
@@ -235,13 +234,13 @@ final class ListFunctions {
         boolean down = limit.compareTo(first) < 0;
         BigDecimal step = with.count() == 3 ? with.number(2) : down ? BigDecimal.ONE.negate() : BigDecimal.ONE;
         if (step.signum() == 0 || (down != (step.signum() < 0) && limit.compareTo(first) != 0)) {
-            throw FunctionArguments.wrong(2, "The step must lead from the first number to the limit.");
+            throw FunctionArguments.wrong(2, "The step must be nonzero and move from the first number toward the limit.");
         }
         List<Value> numbers = new ArrayList<>();
         for (BigDecimal at = first; down ? at.compareTo(limit) > 0 : at.compareTo(limit) < 0; at = at.add(step)) {
             numbers.add(new Numeric(at));
             if (numbers.size() > LONGEST_RANGE) {
-                throw with.failed("more than " + LONGEST_RANGE + " numbers.");
+                throw with.failed("the range has more than " + LONGEST_RANGE + " elements.");
             }
         }
         return new Items(numbers);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Objects and maps. */
+/** Functions that operate on objects and maps. */
 final class MapFunctions {
 
     static final List<Function> ALL = List.of(
@@ -54,7 +54,7 @@ final class MapFunctions {
         if (with.count() == 3) {
             return with.any(2);
         }
-        throw FunctionArguments.wrong(1, "This object has no element " + ValuePrinter.quoted(key) + ", and no default is given.")
+        throw FunctionArguments.wrong(1, "This object has no element " + ValuePrinter.quoted(key) + ", and no default was given.")
                 .withHint(NameSuggester.hint(key, with.map(0).keySet()).orElse(null));
     }
 
@@ -67,14 +67,14 @@ final class MapFunctions {
                 case Value other ->
                     throw FunctionArguments.wrong(
                             index,
-                            "The argument \"maps\" must be an object, and this is " + ValuePrinter.kind(other) + ".");
+                            "The argument \"maps\" must be an object, but it is " + ValuePrinter.kind(other) + ".");
             };
             ValueLimits.elements(merged.entries().size());
         }
         return merged;
     }
 
-    /** From each string in the lists to the keys it stands under. */
+    /** Maps each string in the lists to the keys whose lists contain it. */
     private static Value turned(FunctionArguments with) {
         TreeMap<String, List<Value>> turned = new TreeMap<>();
         with.map(0).forEach((key, list) -> {

@@ -13,7 +13,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
-/** Numbers. */
+/** Numeric functions. */
 final class NumberFunctions {
 
     private static final BigDecimal LARGEST_POWER = BigDecimal.valueOf(Conversions.LARGEST_NUMBER);
@@ -45,7 +45,7 @@ final class NumberFunctions {
 
     private static Value best(FunctionArguments with, BinaryOperator<BigDecimal> better) {
         if (with.count() == 0) {
-            throw with.failed("at least one number is needed.");
+            throw with.failed("at least one number is required.");
         }
         BigDecimal best = with.number(0);
         for (int index = 1; index < with.count(); index++) {
@@ -64,7 +64,7 @@ final class NumberFunctions {
         long digits = (long) base.precision() * power.intValueExact();
         if (digits > Conversions.LARGEST_NUMBER
                 || Math.abs((long) base.scale()) * power.intValueExact() > Conversions.LARGEST_NUMBER) {
-            throw with.failed("the number would have more than " + Conversions.LARGEST_NUMBER + " digits.");
+            throw with.failed("the result would have more than " + Conversions.LARGEST_NUMBER + " digits.");
         }
         return new Numeric(base.pow(power.intValueExact()));
     }
@@ -74,10 +74,10 @@ final class NumberFunctions {
         return floating(with, Math.log(with.number(0).doubleValue()) / base);
     }
 
-    /** Results that no decimal is exact for have the precision of a double. */
+    /** Converts a result that has no exact decimal form, and therefore has only the precision of a double. */
     private static Value floating(FunctionArguments with, double result) {
         if (Double.isNaN(result) || Double.isInfinite(result)) {
-            throw with.failed("there is no such number.");
+            throw with.failed("the result is not a finite real number.");
         }
         return new Numeric(new BigDecimal(Double.toString(result)));
     }
@@ -85,29 +85,32 @@ final class NumberFunctions {
     private static Value parsed(FunctionArguments with) {
         int base = with.whole(1);
         if (base < Character.MIN_RADIX || base > LARGEST_BASE) {
-            throw FunctionArguments.wrong(1, "The base must be from 2 to " + LARGEST_BASE + ".");
+            throw FunctionArguments.wrong(1, "The base must be between 2 and " + LARGEST_BASE + ".");
         }
         String written = with.text(0);
         String digits = written.startsWith("-") || written.startsWith("+") ? written.substring(1) : written;
         if (digits.isEmpty() || digits.length() > Conversions.LARGEST_NUMBER) {
-            throw FunctionArguments.wrong(0, "This is not a whole number in base " + base + ".");
+            throw FunctionArguments.wrong(0, "The string is not a whole number in base " + base + ".");
         }
         BigInteger number = BigInteger.ZERO;
         for (int index = 0; index < digits.length(); index++) {
             int digit = digit(digits.charAt(index), base);
             if (digit < 0 || digit >= base) {
-                throw FunctionArguments.wrong(0, "This is not a whole number in base " + base + ".");
+                throw FunctionArguments.wrong(0, "The string is not a whole number in base " + base + ".");
             }
             number = number.multiply(BigInteger.valueOf(base)).add(BigInteger.valueOf(digit));
         }
         BigDecimal signed = new BigDecimal(written.startsWith("-") ? number.negate() : number);
         if (!Conversions.fits(signed)) {
-            throw FunctionArguments.wrong(0, "This number has more than " + Conversions.LARGEST_NUMBER + " digits.");
+            throw FunctionArguments.wrong(0, "The number has more than " + Conversions.LARGEST_NUMBER + " digits.");
         }
         return new Numeric(signed);
     }
 
-    /** Up to base 36 case means nothing; above, capital letters follow the small ones. */
+    /**
+     * Returns the value of a digit, or -1. Digits are case-insensitive up to base 36; in higher bases, uppercase
+     * letters follow lowercase ones.
+     */
     private static int digit(char letter, int base) {
         if (letter >= '0' && letter <= '9') {
             return letter - '0';

@@ -4,27 +4,36 @@ import io.skep.plans.hcl.codec.OperandException;
 import java.util.List;
 
 /**
- * What lies outside of a topology and its folder, for the functions {@code environment} and {@code program}. What comes from there is a
- * secret: plans keep how to ask again, and a digest to know it by. Answers are the same as long as one command runs. Safe for any thread.
+ * Provides environment variables and program output to the functions {@code environment} and {@code program}. Every
+ * result is sensitive: a plan stores only how to read it again and a digest to verify it. Results stay the same for the
+ * duration of one command. Implementations are thread-safe.
  */
 public interface Outside {
 
-    /** Where nothing outside is asked: a file that is read for what stands in it runs no program. */
+    /** Rejects every request, so that merely inspecting a file never reads the environment or runs a program. */
     Outside NONE = new Outside() {
         @Override
         public String environment(String name) {
-            throw OperandException.of("Not read here", "The environment is read where a topology is planned or applied.");
+            throw OperandException.of("Environment not available", "skep reads environment variables only when it plans or applies a topology.");
         }
 
         @Override
         public String program(List<String> words) {
-            throw OperandException.of("Not run here", "Programs are run where a topology is planned or applied.");
+            throw OperandException.of("Programs not available", "skep runs programs only when it plans or applies a topology.");
         }
     };
 
-    /** The variable of the environment; fails with {@link OperandException} where there is none. */
+    /**
+     * Returns the value of an environment variable.
+     *
+     * @throws OperandException if the variable is not set
+     */
     String environment(String name);
 
-    /** What a program prints, without the end of its last line; fails with {@link OperandException} where it fails. */
+    /**
+     * Runs a program and returns its output without the final line break.
+     *
+     * @throws OperandException if the program fails
+     */
     String program(List<String> words);
 }

@@ -1,15 +1,15 @@
 package io.skep.plans.text.eval.function;
 
-/** What a parameter of a function takes; arguments are converted to it. */
+/** The type of a function parameter. Arguments are converted to it before the call. */
 enum ParameterType {
     TEXT("a string"),
     NUMBER("a number"),
     WHOLE("a whole number"),
     LIST("a list or set"),
     MAP("an object"),
-    /** Anything but null. */
+    /** Any value except null. */
     ANY("a value"),
-    /** Anything, null too. */
+    /** Any value, including null. */
     NULLABLE("a value");
 
     private final String words;

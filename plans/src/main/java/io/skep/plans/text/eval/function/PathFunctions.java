@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Names of files and folders. Parts of a path are separated by {@code /}. */
+/** Functions that operate on file and directory paths. The path separator is always {@code /}. */
 final class PathFunctions {
 
     private final BaseDirectory folder;
@@ -52,7 +52,7 @@ final class PathFunctions {
         return slash < 0 ? "." : clean(path.substring(0, slash + 1));
     }
 
-    /** The shortest spelling of a path, without asking the file system. */
+    /** Normalizes a path lexically, without accessing the file system. */
     private static String clean(String path) {
         boolean rooted = path.startsWith("/");
         List<String> parts = new ArrayList<>();
@@ -72,7 +72,7 @@ final class PathFunctions {
         return clean(path.startsWith("/") ? path : folder.path() + "/" + path);
     }
 
-    /** The files below a folder whose path from there fits a pattern. */
+    /** Returns the files under a directory whose relative path matches a glob pattern. */
     private Value found(FunctionArguments with) {
         Path start = folder.find(with.text(0));
         Pattern pattern = pattern(with.text(1));
@@ -92,12 +92,15 @@ final class PathFunctions {
             }
         } catch (IOException | UncheckedIOException failure) {
             throw FunctionArguments.wrong(
-                    0, "The folder \"" + with.text(0) + "\" cannot be read: " + failure.getMessage() + ".");
+                    0, "Cannot read directory \"" + with.text(0) + "\": " + failure.getMessage() + ".");
         }
         return new Unique(found);
     }
 
-    /** {@code *} and {@code ?} stay within a folder, <code>**</code> does not; <code>{a,b}</code> and {@code [a-c]} choose. */
+    /**
+     * Compiles a glob. {@code *} and {@code ?} match within one directory, <code>**</code> matches across directories,
+     * and <code>{a,b}</code> and {@code [a-c]} match alternatives.
+     */
     private static Pattern pattern(String glob) {
         StringBuilder regex = new StringBuilder("(?s)");
         int braces = 0;
@@ -112,7 +115,7 @@ final class PathFunctions {
             } else if (letter == '[') {
                 int end = glob.indexOf(']', at);
                 if (end < 0) {
-                    throw FunctionArguments.wrong(1, "The bracket of this pattern is not closed.");
+                    throw FunctionArguments.wrong(1, "The pattern has an unclosed bracket.");
                 }
                 regex.append(glob.substring(at, end + 1).replace("\\", "\\\\"));
                 at = end;
@@ -132,7 +135,7 @@ final class PathFunctions {
         try {
             return Pattern.compile(regex.toString());
         } catch (PatternSyntaxException wrong) {
-            throw FunctionArguments.wrong(1, "This is not a pattern for files, such as \"conf/**/*.json\".");
+            throw FunctionArguments.wrong(1, "The pattern is not a valid glob, such as \"conf/**/*.json\".");
         }
     }
 }

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searching and replacing in strings, with RE2's regular expressions: no pattern takes more than linear time, and so there
- * are no back references and no looking around.
+ * Functions that search and replace with RE2 regular expressions. Matching takes linear time, so backreferences and
+ * lookaround are not supported.
  */
 final class RegexFunctions {
 
@@ -54,14 +54,14 @@ final class RegexFunctions {
     }
 
     private static String replaced(String text, Pattern pattern, String replacement) {
-        RegexReplacement with = new RegexReplacement(replacement, pattern);
+        RegexReplacement template = new RegexReplacement(replacement, pattern);
         StringBuilder replaced = new StringBuilder();
         Matcher matcher = pattern.matcher(text);
         int done = 0;
         int lastEnd = -1;
         while (matcher.find()) {
             if (isNew(matcher, lastEnd)) {
-                with.append(matcher, replaced.append(text, done, matcher.start()));
+                template.append(matcher, replaced.append(text, done, matcher.start()));
                 ValueLimits.text(replaced.length());
                 done = matcher.end();
             }
@@ -70,7 +70,7 @@ final class RegexFunctions {
         return replaced.append(text, done, text.length()).toString();
     }
 
-    /** An empty match right behind another match is none of its own. */
+    /** Returns whether a match counts. An empty match directly after another match does not. */
     private static boolean isNew(Matcher matcher, int lastEnd) {
         return matcher.end() > matcher.start() || matcher.start() != lastEnd;
     }
@@ -101,20 +101,20 @@ final class RegexFunctions {
 
     private static Pattern pattern(String text, int argument) {
         if (text.length() > LONGEST_PATTERN) {
-            throw FunctionArguments.wrong(argument, "A regular expression may have up to " + LONGEST_PATTERN + " characters.");
+            throw FunctionArguments.wrong(argument, "A regular expression can have at most " + LONGEST_PATTERN + " characters.");
         }
         if (RegexSize.of(text) > LARGEST_PATTERN) {
-            throw FunctionArguments.wrong(argument, "The counted repetitions of this regular expression are too many.");
+            throw FunctionArguments.wrong(argument, "The regular expression is too large once its counted repetitions are expanded.");
         }
         Pattern pattern;
         try {
             pattern = Pattern.compile(NAMED.matcher(text).replaceAll("(?P<"));
         } catch (PatternSyntaxException wrong) {
-            throw FunctionArguments.wrong(argument, "This is not a regular expression: " + wrong.getDescription() + ".");
+            throw FunctionArguments.wrong(argument, "Invalid regular expression: " + wrong.getDescription() + ".");
         }
         int named = pattern.namedGroups().size();
         if (argument == 0 && named > 0 && named != pattern.groupCount()) {
-            throw FunctionArguments.wrong(argument, "A pattern may have named groups or groups without a name, not both.");
+            throw FunctionArguments.wrong(argument, "A pattern cannot mix named and unnamed groups.");
         }
         return pattern;
     }

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** Sets of strings; other elements are kept as lists without duplicates: numbers and truth values sorted, others in their order. */
+/**
+ * Functions that operate on sets. Only sets of strings have their own value type. Other sets are lists without
+ * duplicates: numbers and booleans are sorted, and other elements keep their order.
+ */
 final class SetFunctions {
 
     static final List<Function> ALL = List.of(
@@ -54,7 +57,7 @@ final class SetFunctions {
         return of(List.copyOf(result));
     }
 
-    /** The elements as a set. */
+    /** Converts the elements to a set. */
     static Value of(List<Value> items) {
         List<Value> unified = unified(items);
         if (unified.stream().allMatch(Text.class::isInstance)) {
@@ -73,12 +76,12 @@ final class SetFunctions {
 
     private static List<Value> unified(List<Value> items) {
         return Unification.all(items)
-                .orElseThrow(() -> FunctionArguments.wrong(0, "The elements of a set must have one type."));
+                .orElseThrow(() -> FunctionArguments.wrong(0, "All elements of a set must have the same type."));
     }
 
     private static Value product(FunctionArguments with) {
         if (with.count() < 2) {
-            throw with.failed("at least two sets are needed.");
+            throw with.failed("at least two sets are required.");
         }
         List<List<Value>> rows = List.of(List.of());
         for (int index = 0; index < with.count(); index++) {

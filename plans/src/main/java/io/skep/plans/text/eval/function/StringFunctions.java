@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
-/** Strings. */
+/** Functions that operate on strings. */
 final class StringFunctions {
 
     static final List<Function> ALL = List.of(
@@ -67,7 +67,7 @@ final class StringFunctions {
 
     private StringFunctions() {}
 
-    /** Letter by letter, so that no text changes its length: \u00df stays as it is. */
+    /** Maps each code point separately, so that the length never changes. For example, \u00df stays as it is. */
     private static String each(String text, IntUnaryOperator change) {
         return text.codePoints()
                 .map(change)
@@ -136,7 +136,10 @@ final class StringFunctions {
         return new Text(text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text);
     }
 
-    /** Counts in characters as a reader sees them; a negative offset counts from the end, a negative length is all the rest. */
+    /**
+     * Returns a substring, counted in grapheme clusters. A negative offset counts from the end, and a negative length
+     * selects the rest of the string.
+     */
     private static Value part(FunctionArguments with) {
         List<String> letters = Graphemes.of(with.text(0));
         int size = letters.size();
@@ -149,7 +152,7 @@ final class StringFunctions {
 
     private static Value joined(FunctionArguments with) {
         if (with.count() < 2) {
-            throw with.failed("at least one list is needed.");
+            throw with.failed("at least one list is required.");
         }
         List<String> parts = new ArrayList<>();
         for (int index = 1; index < with.count(); index++) {

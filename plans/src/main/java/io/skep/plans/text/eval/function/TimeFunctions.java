@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Points in time, written as RFC 3339 has them, and the time of planning. */
+/** Functions that operate on RFC 3339 timestamps, including {@code plantimestamp}. */
 final class TimeFunctions {
 
     private static final Pattern FORM =
@@ -38,7 +38,7 @@ final class TimeFunctions {
 
     private final Instant planned;
 
-    /** The time of planning is asked for once, so that all uses of it agree. */
+    /** Reads the clock once, so that every call of {@code plantimestamp} returns the same time. */
     TimeFunctions(InstantSource clock) {
         this.planned = clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
@@ -69,9 +69,9 @@ final class TimeFunctions {
                 return OffsetDateTime.parse(written);
             }
         } catch (DateTimeException noSuchTime) {
-            throw FunctionArguments.wrong(index, "There is no such time: " + written + ".");
+            throw FunctionArguments.wrong(index, "The timestamp " + written + " is not a valid date and time.");
         }
-        throw FunctionArguments.wrong(index, "This is not a time as RFC 3339 writes it, such as 2026-11-21T10:00:00Z.");
+        throw FunctionArguments.wrong(index, "The timestamp must be in RFC 3339 format, such as 2026-11-21T10:00:00Z.");
     }
 
     private static String sum(OffsetDateTime time, Duration duration) {
@@ -81,12 +81,12 @@ final class TimeFunctions {
                 return WRITTEN.format(sum);
             }
         } catch (DateTimeException | ArithmeticException tooFar) {
-            throw FunctionArguments.wrong(1, "That leads out of the years 0 to 9999.");
+            throw FunctionArguments.wrong(1, "The result is outside the years 0 to 9999.");
         }
-        throw FunctionArguments.wrong(1, "That leads out of the years 0 to 9999.");
+        throw FunctionArguments.wrong(1, "The result is outside the years 0 to 9999.");
     }
 
-    /** A duration such as {@code -1h30m} or {@code 1.5h}; {@code 0} needs no unit. */
+    /** Parses a duration such as {@code -1h30m} or {@code 1.5h}. {@code 0} needs no unit. */
     private static Duration duration(String written) {
         String steps = written.startsWith("-") || written.startsWith("+") ? written.substring(1) : written;
         if (steps.equals("0")) {
@@ -102,13 +102,13 @@ final class TimeFunctions {
         }
         if (done == 0 || done < steps.length() || nanoseconds.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
             throw FunctionArguments.wrong(
-                    1, "This is not a duration such as \"1h30m\" or \"-10s\"; the units are h, m, s, ms, us and ns.");
+                    1, "Invalid duration. Use a value such as \"1h30m\" or \"-10s\", with the units h, m, s, ms, us and ns.");
         }
         Duration duration = Duration.ofNanos(nanoseconds.longValue());
         return written.startsWith("-") ? duration.negated() : duration;
     }
 
-    /** Whether a time is in UTC, for the names of time zones. */
+    /** Returns whether the timestamp is in UTC, which determines how its time zone is named. */
     static boolean isUtc(OffsetDateTime time) {
         return time.getOffset().equals(ZoneOffset.UTC);
     }

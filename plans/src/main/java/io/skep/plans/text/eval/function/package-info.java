@@ -1,4 +1,6 @@
-/** The functions of the language, one file per family, and the list of them all. They work on known values only. */
+/**
+ * The built-in functions, grouped into one class per category, and their registry. They operate on known values only.
+ */
 @NullMarked
 package io.skep.plans.text.eval.function;
 
