@@ -9,9 +9,9 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What may be written about how a machine is reached: the host itself, and what it is reached through. */
+/** Defines the settings of the generic driver: how to connect to a host and to its jump hosts over SSH. */
 final class AccessSchema {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String FLAGS = """
             ip-address  address
             ssh-port    port
@@ -21,7 +21,7 @@ final class AccessSchema {
 
     private AccessSchema() {}
 
-    /** The settings of a host. */
+    /** Returns the schema of a host's driver block. */
     static Schema host() {
         List<Attribute> attributes = new ArrayList<>(List.of(
                 Attribute.required("address", new Type.Text(), "Name or IP address, or an alias in ssh_config.")

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is wrong with settings of access that fit their schema, as whole sentences. Pure. */
+/**
+ * Validates SSH settings that already conform to {@link AccessSchema}. Reports each problem as a complete sentence and
+ * performs no I/O.
+ */
 final class AccessValidator {
 
     private static final Pattern FINGERPRINT = Pattern.compile("SHA256:[A-Za-z0-9+/]{43}=?");
@@ -22,7 +25,7 @@ final class AccessValidator {
 
     private AccessValidator() {}
 
-    /** Those of a host and of each of its jumps. */
+    /** Returns the problems in the settings of a host and of each of its jump hosts. */
     static List<String> of(Entries settings) {
         AccessValidator found = new AccessValidator();
         found.check(settings, "");
@@ -45,40 +48,40 @@ final class AccessValidator {
                 .filter(key -> given(settings, key))
                 .toList();
         if (trusts.size() > 1) {
-            problems.add(where + "Only one of host_key, host_fingerprint and known_hosts may be given, not "
-                    + String.join(" and ", trusts) + ".");
+            problems.add(where + "Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets " + String.join(" and ", trusts) + ".");
         }
         Values.textOf(settings, "host_fingerprint")
                 .filter(text -> !FINGERPRINT.matcher(text).matches())
-                .ifPresent(text -> problems.add(where + "host_fingerprint \"" + text
-                        + "\" is not a SHA256 fingerprint; ssh-keygen -l -f FILE prints one."));
+                .ifPresent(text -> problems.add(where + "host_fingerprint \"" + text + "\" is not a SHA256 fingerprint. Run `ssh-keygen -l -f FILE` to print one."));
         Values.textOf(settings, "host_key")
                 .filter(text -> !KEY_LINE.matcher(text).matches())
                 .ifPresent(
                         text -> problems.add(
-                                where + "host_key \"" + text
-                                        + "\" is not a public key; ssh-keyscan or the host's /etc/ssh/ssh_host_ed25519_key.pub gives one."));
+                                where + "host_key \"" + text + "\" is not a public key. Get it with `ssh-keyscan` or from" + " /etc/ssh/ssh_host_ed25519_key.pub on the host."));
         for (String secret : List.of("passphrase", "password", "sudo_password")) {
             if (settings.get(secret) instanceof Value.Text) {
-                problems.add(where + secret + " stands in plain text; take it from a variable with sensitive = true.");
+                problems.add(where + secret + " is in plain text. Use a variable with sensitive = true.");
             }
         }
         if (given(settings, "certificate") && !given(settings, "key") && where.isEmpty()) {
-            problems.add("certificate is given without key: name the private key that it certifies.");
+            problems.add("certificate is set without key. Set key to the private key that the certificate belongs to.");
         }
         Values.longOf(settings, "port")
                 .filter(port -> port < 1 || port > 65535)
                 .ifPresent(port -> problems.add(where + "port " + port + " is not between 1 and 65535."));
     }
 
-    /** Recognizes what ssh or a URL would accept in place of a bare name or address. */
+    /**
+     * Returns the problem with an address, if any. For ssh or URL syntax with a user or port, suggests the equivalent
+     * settings.
+     */
     private static Optional<String> address(String written) {
         Matcher parts = DESTINATION.matcher(written);
         if (!parts.matches()) {
             return Optional.of("address \"" + written + "\" is not a host name or IP address.");
         }
         String host = parts.group("bracketed") == null ? parts.group("host") : parts.group("bracketed");
-        // A bracketed IPv6 address alone resolves, and replacing it would replace the host.
+        // A bracketed IPv6 address is accepted because it resolves, and editing it would force replacement of the host.
         if (written.equals(host) || written.equals("[" + host + "]")) {
             return Optional.empty();
         }
@@ -91,11 +94,10 @@ final class AccessValidator {
     private void checkJump(Entries jump, String where, boolean first) {
         boolean host = given(jump, "host");
         if (host == given(jump, "address")) {
-            problems.add(where + (host ? "host and address are both given" : "neither host nor address is given")
-                    + "; a jump is another host of the topology or a machine at an address.");
+            problems.add(where + (host ? "host and address are both set" : "neither host nor address is set") + ". Set host to another host of the topology, or address to any other machine.");
         } else if (host && !first) {
             problems.add(
-                    where + "a host of the topology has a way of its own, so that only the first jump can be one.");
+                    where + "only the first jump block can set host, because a host of the topology has its own route.");
         }
     }
 

@@ -11,19 +11,25 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
-/** Makes an endpoint of settings: the host's own, and the jumps before it in the order in which they are written. Nothing is looked at. */
+/**
+ * Builds the {@link Endpoint} of a host from its settings, with its jump hosts in the order in which they are declared.
+ * Performs no I/O.
+ */
 record EndpointResolver(Site site) {
 
     private static final String KNOWN_HOSTS = "~/.ssh/known_hosts";
 
-    /** How the host at an address is reached. */
+    /** Returns the endpoint of the host at {@code address}. */
     Endpoint endpoint(String address) {
         Entries settings = site.settings();
         Endpoint host = endpoint(address, settings, user(settings, "root"), credentials(settings));
         return way(settings, host).map(host::through).orElse(host);
     }
 
-    /** A jump that does not say whom to log in as, or with which key, is entered like the host behind it. */
+    /**
+     * Returns the last jump host of the chain, if any. A jump host without its own user or credentials inherits the
+     * user and keys of the target host.
+     */
     private Optional<Jump> way(Entries settings, Endpoint host) {
         Optional<Jump> way = Optional.empty();
         for (Value each : Values.itemsOf(settings, "jump")) {
@@ -87,7 +93,7 @@ record EndpointResolver(Site site) {
                 Values.boolOf(settings, "identities_only").orElse(!configured()) ? Fallback.NONE : Fallback.AGENT);
     }
 
-    /** With an ssh configuration, ssh's defaults apply. */
+    /** Returns whether {@code ssh_config} is set, in which case ssh's defaults apply. */
     private boolean configured() {
         return Values.textOf(site.settings(), "ssh_config").isPresent();
     }
@@ -100,7 +106,10 @@ record EndpointResolver(Site site) {
                         site.path(Values.textOf(settings, "known_hosts").orElse(KNOWN_HOSTS))));
     }
 
-    /** A reference is kept without its kind, and with it where it leads into a module. */
+    /**
+     * Converts a host reference to a resource address. A reference omits the resource type unless it points into a
+     * module.
+     */
     private static String address(String reference) {
         return reference.startsWith("module.") ? reference : "host." + reference;
     }

@@ -23,8 +23,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adopts machines. What is written about one is the truth: a host is found as soon as its address is known, and whether
- * it answers is seen by whoever connects to it. Nothing on the machine is read or changed here.
+ * Adopts existing machines that are reachable over SSH.
+ *
+ * <p>The configuration is the source of truth: a host counts as existing as soon as its address is known, and an
+ * unreachable host is detected by the code that later connects to it. This driver never reads or changes anything on
+ * the machine.
  */
 public final class GenericDriver implements Driver {
 
@@ -63,7 +66,7 @@ public final class GenericDriver implements Driver {
     @Override
     public Optional<Found> find(Site site, HostTag tag) {
         if (!OpaqueValues.origins(List.of(site.settings().get("jump"))).isEmpty()) {
-            return Optional.empty(); // without its jump it would be looked for where it is not
+            return Optional.empty(); // The jump host is not known yet, and a direct connection would go to the wrong place.
         }
         return Values.textOf(site.settings(), "address")
                 .map(address -> new Found(
@@ -79,16 +82,16 @@ public final class GenericDriver implements Driver {
         Optional<Found> host = find(site, tag);
         Optional<String> address = host.map(Found::id);
         if (address.isPresent() && !address.get().equals(id)) {
-            throw new ForeignHost("the topology says that its address is " + address.get());
+            throw new ForeignHost("the topology sets its address to " + address.get());
         }
         if (host.flatMap(Found::endpoint).flatMap(Endpoint::via).isPresent()) {
-            return host; // whether it answers behind its jump is seen by whoever connects to it
+            return host; // Reachability through a jump host is checked on the first connection.
         }
         int port = Values.longOf(site.settings(), "port").orElse(22L).intValue();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(id, port), PATIENCE);
         } catch (IOException silent) {
-            throw new RemoteException("nothing answers at " + id + " port " + port, false, silent);
+            throw new RemoteException("cannot connect to " + id + " port " + port, false, silent);
         }
         return host;
     }
@@ -101,13 +104,12 @@ public final class GenericDriver implements Driver {
     @Override
     public Found create(Site site, HostTag tag) {
         return find(site, tag)
-                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no address; write driver \"generic\" "
-                        + "{ address = \"...\" } in " + tag.address() + "."));
+                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no address. Add driver \"generic\" " + "{ address = \"...\" } to " + tag.address() + "."));
     }
 
     @Override
     public void destroy(Site site, HostTag tag) {
-        site.say("The machine itself stays as it is");
+        site.say("The machine itself is left unchanged");
     }
 
     @Override

@@ -19,7 +19,10 @@ record KnownHostsLookup(SshHostConfig host) {
 
     private static final int WITHOUT_PORT = 22;
 
-    /** The first file that lists the host. If another file revokes the key, that one is returned, so that the revocation holds. */
+    /**
+     * Returns the first file that lists the host. If a file revokes the listed key, returns that file instead, so that
+     * the revocation takes effect.
+     */
     Optional<Path> file() {
         Map<Path, List<Line>> files = read(host.hostName(), host.port());
         List<String> listed = keys(files, line -> line.mark() != Mark.REVOKED);
@@ -27,7 +30,7 @@ record KnownHostsLookup(SshHostConfig host) {
                 .or(() -> first(files, line -> line.mark() != Mark.REVOKED));
     }
 
-    /** The key that is listed under the host's {@code HostKeyAlias}, as a line for {@code host_key}. */
+    /** Returns the key listed under the host's {@code HostKeyAlias}, in the format of the {@code host_key} setting. */
     String keyOf(String alias) {
         Map<Path, List<Line>> files = read(alias, WITHOUT_PORT);
         List<String> revoked = keys(files, line -> line.mark() == Mark.REVOKED);
@@ -36,9 +39,7 @@ record KnownHostsLookup(SshHostConfig host) {
                 .filter(line -> line.mark() == Mark.HOST && !revoked.contains(line.key()))
                 .map(line -> line.type() + " " + line.key())
                 .findFirst()
-                .orElseThrow(() -> new UserError(host.place("hostkeyalias").orElse(alias)
-                        + ": no known_hosts file has a key for the HostKeyAlias " + alias
-                        + "; connect once with ssh, or set host_key in the driver block"));
+                .orElseThrow(() -> new UserError(host.place("hostkeyalias").orElse(alias) + ": no known_hosts file has a key for the HostKeyAlias " + alias + ". Connect once with ssh, or set host_key in the driver block"));
     }
 
     private static List<String> keys(Map<Path, List<Line>> files, Predicate<Line> wanted) {

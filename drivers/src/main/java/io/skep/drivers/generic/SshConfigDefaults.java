@@ -15,17 +15,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Completes settings from an OpenSSH configuration: what is written in the driver block counts, what is not is taken from the file. It is
- * done while the topology is read, so that a plan shows what was taken, and keeps it.
+ * Fills in missing driver settings from an OpenSSH client configuration. Settings in the driver block take precedence.
  *
- * @param file the configuration
- * @param person whose it is
+ * <p>This happens while the topology is loaded, so a plan shows the values from the file and stores them.
+ *
+ * @param file the OpenSSH configuration file
+ * @param person the user who owns the configuration
  */
 public record SshConfigDefaults(Path file, LocalUser person) {
 
     private static final int LONGEST_WAY = 16;
 
-    /** The settings of a host whose address is its name in the configuration. What is wrong is a {@link UserError}. */
+    /**
+     * Returns the settings with the values from the file added. The {@code address} setting is the host's alias in the
+     * file.
+     *
+     * @throws UserError if the configuration is invalid or unsupported
+     */
     public Entries completed(Entries settings) {
         Optional<String> alias = Values.textOf(settings, "address");
         if (alias.isEmpty()) {
@@ -44,10 +50,13 @@ public record SshConfigDefaults(Path file, LocalUser person) {
         return jumps.isEmpty() ? all : all.with("jump", new Items(jumps));
     }
 
-    /** A jump's own way counts for the first of them; the others are reached through the one before. */
+    /**
+     * Returns the jump hosts of a host. Only the first jump host uses its own jump configuration; each later one is
+     * reached through its predecessor.
+     */
     private List<Value> jumps(SshHostConfig host, int left) {
         if (left == 0) {
-            throw new UserError(host.place("proxy").orElse(file.toString()) + ": the jumps lead in a circle");
+            throw new UserError(host.place("proxy").orElse(file.toString()) + ": the jump hosts form a cycle");
         }
         List<Value> jumps = new ArrayList<>();
         for (SshDestination hop : host.jumps()) {
@@ -86,7 +95,10 @@ public record SshConfigDefaults(Path file, LocalUser person) {
                 : filled(settings, "known_hosts", listing.map(this::text).or(() -> one(known.knownHosts())));
     }
 
-    /** ssh skips files that do not exist, but a .pub file is enough to select a key of the agent. */
+    /**
+     * Adds the configured keys and certificate. ssh skips files that do not exist, but a .pub file is enough to select
+     * a key in the agent.
+     */
     private Entries withKeys(Entries written, SshHostConfig known) {
         List<Path> present = known.keys().stream()
                 .filter(key -> Files.exists(key) || Files.exists(Path.of(key + ".pub")))
@@ -111,7 +123,7 @@ public record SshConfigDefaults(Path file, LocalUser person) {
                 known.certificates().stream().filter(Files::exists).findFirst().map(this::text));
     }
 
-    /** Of several files the first that is there, as ssh would pass over the others. */
+    /** Returns the first file that exists, because ssh skips missing ones. Falls back to the first file. */
     private Optional<Value> one(List<Path> files) {
         return files.stream()
                 .filter(Files::exists)
@@ -120,7 +132,7 @@ public record SshConfigDefaults(Path file, LocalUser person) {
                 .map(this::text);
     }
 
-    /** Below the home folder it is written with a tilde, so that plans of several people are alike. */
+    /** Formats a path, with a tilde for the home directory so that different users get identical plans. */
     private Value text(Path path) {
         return Values.text(path.startsWith(person.home()) ? "~/" + person.home().relativize(path) : path.toString());
     }

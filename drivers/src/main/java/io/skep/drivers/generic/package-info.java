@@ -1,4 +1,4 @@
-/** Driver {@code generic}: machines that are there already and are reached over SSH. Nothing is made and nothing destroyed. */
+/** The {@code generic} driver, which adopts existing machines over SSH. It never creates or destroys a machine. */
 @NullMarked
 package io.skep.drivers.generic;
 

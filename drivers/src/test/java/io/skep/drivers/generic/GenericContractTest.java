@@ -10,7 +10,7 @@ import java.net.ServerSocket;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 
-/** The driver keeps the contract; a port of this process stands for the machine. */
+/** Runs the driver contract against the generic driver. A local listening socket stands in for the machine. */
 class GenericContractTest extends HostContract {
     private final ServerSocket machine = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
 

@@ -55,7 +55,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void a_host_is_found_wherever_its_address_is_known_and_created_as_it_is_found() {
+    void finds_a_host_with_a_known_address_and_create_returns_it_unchanged() {
         Site site = site(Values.textEntries(Map.of("address", "10.10.10.20")).entries());
         Found found = driver.find(site, tag()).orElseThrow();
         assertThat(found.ready()).isTrue();
@@ -73,7 +73,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void what_is_not_written_is_root_on_port_22_by_agent_with_the_users_known_hosts() {
+    void defaults_to_root_port_22_the_agent_and_the_users_known_hosts() {
         Path home = HomeDirectory.of(System.getenv());
         assertThat(endpoint(Map.of("address", "a.example")))
                 .isEqualTo(new Endpoint(
@@ -85,7 +85,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void paths_start_at_the_home_or_at_the_topologys_folder() {
+    void resolves_paths_against_the_home_or_topology_directory() {
         Path home = HomeDirectory.of(System.getenv());
         assertThat(endpoint(Map.of("address", "a", "key", "~/.ssh/id_ed25519"))
                         .credentials()
@@ -100,7 +100,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void a_host_key_or_fingerprint_takes_the_place_of_known_hosts() {
+    void host_key_or_fingerprint_overrides_known_hosts() {
         assertThat(endpoint(Map.of("address", "a", "host_key", "ssh-ed25519 AAAA"))
                         .trust())
                 .isEqualTo(new HostTrust.PublicKey("ssh-ed25519 AAAA"));
@@ -119,19 +119,18 @@ class GenericDriverTest {
     }
 
     @Test
-    void a_passphrase_in_plain_text_is_refused_and_not_repeated() {
+    void rejects_a_plain_text_passphrase_without_printing_it() {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.pass", Entries.NONE));
         assertThat(driver.problems(Entries.of(Map.of("passphrase", secret)))).isEmpty();
         assertThat(driver.problems(Values.textEntries(Map.of("passphrase", "hush"))))
-                .containsExactly("passphrase stands in plain text; take it from a variable with sensitive = true.");
+                .containsExactly("passphrase is in plain text. Use a variable with sensitive = true.");
     }
 
     @Test
-    void contradicting_or_malformed_settings_are_problems() {
+    void rejects_conflicting_or_malformed_settings() {
         assertThat(driver.problems(
                         Values.textEntries(Map.of("host_key", "ssh-ed25519 AAAA", "host_fingerprint", FINGERPRINT))))
-                .containsExactly("Only one of host_key, host_fingerprint and known_hosts may be given, not host_key and"
-                        + " host_fingerprint.");
+                .containsExactly("Only one of host_key, host_fingerprint and known_hosts may be set, but the block sets host_key and" + " host_fingerprint.");
         assertThat(driver.problems(Values.textEntries(Map.of("host_fingerprint", "aa:bb"))))
                 .singleElement()
                 .asString()
@@ -144,7 +143,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void jumps_stand_in_a_chain_and_are_entered_like_the_host_behind_them() {
+    void chains_jump_hosts_and_inherits_the_targets_credentials() {
         Endpoint host = endpointOf(Map.of(
                 "address", Values.text("10.0.0.3"),
                 "user", Values.text("ann"),
@@ -167,7 +166,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void another_host_of_the_topology_is_a_jump_by_its_address() {
+    void refers_to_a_jump_host_in_the_topology_by_resource_address() {
         Value jump = new Value.Items(List.of(Values.textEntries(Map.of("host", "worker[\"a\"]"))));
         assertThat(endpointOf(Map.of("address", Values.text("a"), "jump", jump)).via())
                 .contains(new Jump.OfTopology("host.worker[\"a\"]"));
@@ -178,21 +177,20 @@ class GenericDriverTest {
     }
 
     @Test
-    void wrong_jumps_are_problems_that_say_which_one() {
+    void identifies_the_invalid_jump_block_in_each_problem() {
         Value jumps = new Value.Items(List.of(
                 Values.textEntries(Map.of("address", "a", "password", "plain")),
                 Values.textEntries(Map.of("host", "bravo")),
                 Values.textEntries(Map.of("user", "ann"))));
         assertThat(driver.problems(Entries.of(Map.of("address", Values.text("x"), "jump", jumps))))
                 .containsExactly(
-                        "jump 1: password stands in plain text; take it from a variable with sensitive = true.",
-                        "jump 2: a host of the topology has a way of its own, so that only the first jump can be one.",
-                        "jump 3: neither host nor address is given; a jump is another host of the topology or a machine"
-                                + " at an address.");
+                        "jump 1: password is in plain text. Use a variable with sensitive = true.",
+                        "jump 2: only the first jump block can set host, because a host of the topology has its own route.",
+                        "jump 3: neither host nor address is set. Set host to another host of the topology, or address" + " to any other machine.");
     }
 
     @Test
-    void what_is_not_written_comes_from_the_ssh_configuration() throws IOException {
+    void fills_missing_settings_from_the_ssh_config() throws IOException {
         Files.writeString(folder.resolve("config"), """
                 Host web
                   HostName 10.0.0.3
@@ -232,7 +230,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void an_agent_of_the_configuration_counts_where_no_key_file_is_there() throws IOException {
+    void uses_the_configured_agent_when_the_key_file_is_missing() throws IOException {
         Files.writeString(folder.resolve("config"), """
                 User ann
                 IdentityAgent /run/agent
@@ -251,14 +249,14 @@ class GenericDriverTest {
     }
 
     @Test
-    void without_a_configuration_port_and_user_are_the_usual_ones() {
+    void defaults_port_and_user_without_an_ssh_config() {
         assertThat(driver.completed(Values.textEntries(Map.of("address", "a")), Beside.NOTHING))
                 .isEqualTo(Entries.of(
                         Map.of("address", Values.text("a"), "port", Values.number(22), "user", Values.text("root"))));
     }
 
     @Test
-    void what_is_not_understood_in_a_configuration_is_told_with_its_line() throws IOException {
+    void reports_an_unsupported_directive_with_its_line() throws IOException {
         Path file = folder.resolve("config");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
         for (String wrong : List.of(
@@ -276,7 +274,7 @@ class GenericDriverTest {
                     .hasMessageStartingWith(file + ":4: ");
         }
         assertThatThrownBy(() -> driver.completed(settings.with("ssh_config", Values.text("none")), new Folder(folder)))
-                .hasMessage("There is no file " + folder.resolve("none"));
+                .hasMessage("File " + folder.resolve("none") + " does not exist");
     }
 
     @Test
@@ -343,7 +341,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void a_proxy_command_that_only_forwards_is_a_jump() throws IOException {
+    void treats_a_forwarding_proxy_command_as_a_jump_host() throws IOException {
         Files.writeString(folder.resolve("config"), "Host web\nProxyCommand ssh -q -p 2200 -W %h:%p bob@gate\n");
         Entries settings = Values.textEntries(Map.of("address", "web", "ssh_config", "config"));
 
@@ -359,7 +357,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void an_address_with_a_port_or_user_is_refused_with_the_settings_to_write() {
+    void rejects_an_address_with_a_port_or_user_and_suggests_the_settings() {
         Map.of(
                         "192.0.2.1:22", "address = \"192.0.2.1\", port = 22.",
                         "[::1]:2201", "address = \"::1\", port = 2201.",
@@ -405,7 +403,7 @@ class GenericDriverTest {
     }
 
     @Test
-    void another_address_is_another_machine_and_everything_else_is_only_another_way_to_reach_it() {
+    void only_the_address_forces_replacement() {
         TreeSet<String> replacing = new TreeSet<>();
         driver.settings().attributes().stream()
                 .filter(Attribute::replaces)

@@ -4,7 +4,9 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A channel's input that keeps the contract of {@link InputStream}: SSHJ's own waits for data even when asked for no byte. */
+/**
+ * Makes a channel's input honor the contract of {@link InputStream}: SSHJ's stream blocks even on a zero-length read.
+ */
 class ChannelInput extends FilterInputStream {
 
     ChannelInput(InputStream in) {

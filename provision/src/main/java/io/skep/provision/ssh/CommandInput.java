@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** What a command that carries a stream prints. Where it ends without a byte, the reason it printed is told instead of a silent end. */
+/**
+ * The standard output of a remote command that proxies a socket. If the output ends before its first byte, a read
+ * throws with the command's error message instead of returning end of stream.
+ */
 final class CommandInput extends ChannelInput {
 
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);

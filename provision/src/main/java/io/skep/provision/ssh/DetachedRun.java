@@ -9,10 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Starts a detached command or attaches to it, follows what it prints, and fetches its status. Holds nothing the host does not know. */
+/**
+ * Starts a detached command or attaches to it, streams its output, and fetches its exit status. All durable state is on
+ * the host, so another process can resume.
+ */
 final class DetachedRun {
 
-    /** How the scripts are run: as root; tried again when the connection is lost if {@code out} can begin anew. */
+    /** Runs a script as root. Retries after a lost connection if {@code out} can be reset. */
     @FunctionalInterface
     interface Shell {
         CommandResult run(String shown, String script, OutputStream out, Duration limit)
@@ -31,7 +34,7 @@ final class DetachedRun {
 
     DetachedRun(String host, Shell shell, String id, Command command, Consumer<String> lines) {
         if (command.input().isPresent()) {
-            throw new IllegalArgumentException("a detached command reads no input: " + command);
+            throw new IllegalArgumentException("a detached command cannot take input: " + command);
         }
         this.host = host;
         this.shell = shell;
@@ -53,12 +56,12 @@ final class DetachedRun {
                 case "running" -> follow(state[1], end);
                 case "waiting" -> {
                     if (++waited > POLLS_TO_BEGIN) {
-                        throw new RemoteException("a command did not begin on " + host + ": " + command, true);
+                        throw new RemoteException("a command did not start on " + host + ": " + command, true);
                     }
                     Thread.sleep(POLL);
                 }
                 case "broken" -> throw broken();
-                default -> throw new RemoteException(host + " says nothing clear of a command: " + state[0], false);
+                default -> throw new RemoteException(host + " reported an unknown command state: " + state[0], false);
             }
         }
     }
@@ -74,14 +77,12 @@ final class DetachedRun {
     private void follow(String process, long end) throws RemoteException, InterruptedException {
         Duration left = Duration.ofNanos(end - System.nanoTime());
         if (!left.isPositive()) {
-            throw RemoteException.stillOpen("a command on " + host + " has not ended within "
-                    + command.timeout().toSeconds()
-                    + " s; it still runs there, and skep attaches to it when you type: skep apply");
+            throw RemoteException.stillOpen("a command on " + host + " did not finish within " + command.timeout().toSeconds() + " s and is still running. Run `skep apply` to reattach to it");
         }
         try {
             shell.run(command.line(), scripts.follow(output.count(), process), output, left);
         } catch (RemoteException lost) {
-            // The command goes on without us: the next look at its state opens the connection again, or says why not.
+            // The command keeps running. The next state query reconnects or reports why it cannot.
             if (!lost.retryable() && System.nanoTime() < end) {
                 throw lost;
             }
@@ -100,7 +101,7 @@ final class DetachedRun {
     private RemoteException broken() throws RemoteException, InterruptedException {
         quick(scripts.setAside());
         return new RemoteException(
-                "a command was broken off on " + host + " before it ended; was the host started anew? " + command,
+                "a command on " + host + " was interrupted before it finished, possibly by a reboot: " + command,
                 true);
     }
 

@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The shell lines that run a command exactly once under an id, whatever breaks in between. Each id has a folder:
+ * Generates the shell scripts that run a command exactly once per ID, even across lost connections and client crashes.
+ * Each ID has a directory on the host with these entries:
  *
  * <ul>
- *   <li>{@code command}, {@code run}: what is to run and the runner around it;
- *   <li>{@code begun}: a link made by the runner as its first act, naming its process. Making a link fails where one is there, so of two
- *       runners only one gets past it;
- *   <li>{@code out}: what the command has printed so far; {@code rc}: its exit status, there only when all is written;
- *   <li>{@code told}: somebody was given the result of a command that failed. Asked again, it runs again.
+ * <li>{@code command}, {@code run}: the command and the runner script that wraps it.
+ * <li>{@code begun}: a symbolic link to the runner's PID, which the runner creates first. Creating it fails if it
+ *   exists, so only one of several runners proceeds.
+ * <li>{@code out}: the output so far.
+ * <li>{@code rc}: the exit status, which appears only after all output is written.
+ * <li>{@code told}: marks that a failure was reported to a caller. The next request runs the command again.
  * </ul>
  *
- * @param id of the act
+ * @param id identifies the execution
  */
 record DetachedScripts(String id) {
 
@@ -24,11 +26,14 @@ record DetachedScripts(String id) {
 
     DetachedScripts {
         if (!SAFE.matcher(id).matches()) {
-            throw new IllegalArgumentException("not an id of letters, digits, dots and dashes: " + id);
+            throw new IllegalArgumentException("an ID may contain only letters, digits, dots and dashes: " + id);
         }
     }
 
-    /** Starts the command unless it was started before; run again any number of times. Old folders are cleaned. */
+    /**
+     * Returns an idempotent script that starts the command unless it was already started. It also removes results older
+     * than a day.
+     */
     String start(Command command) {
         String folder = folder();
         return String.join(
@@ -54,7 +59,7 @@ record DetachedScripts(String id) {
                 "}");
     }
 
-    /** Prints {@code done STATUS}, {@code running PROCESS}, {@code waiting} or {@code broken}. */
+    /** Returns a script that prints {@code done STATUS}, {@code running PID}, {@code waiting} or {@code broken}. */
     String state() {
         String folder = folder();
         return String.join(
@@ -64,27 +69,30 @@ record DetachedScripts(String id) {
                 "pid=$(readlink " + folder + "/begun) || { echo waiting; exit 0; }",
                 "tr '\\0' ' ' 2> /dev/null < \"/proc/$pid/cmdline\" | grep -qF " + folder
                         + "/run && { echo \"running $pid\"; exit 0; }",
-                // It may have ended between the two looks.
+                // The command may have finished between the two checks.
                 "finished || echo broken");
     }
 
-    /** Prints what the command printed from a byte on (counted from 0), and goes on until the process ends. */
+    /** Returns a script that streams the output from a zero-based byte offset until the process exits. */
     String follow(long from, String process) {
         return "while [ ! -e " + folder() + "/out ] && [ -e /proc/" + quoted(process) + " ]; do sleep 0.05; done\n"
                 + "exec tail -c +" + (from + 1) + " -s 0.2 --pid=" + quoted(process) + " -f " + folder() + "/out";
     }
 
-    /** Prints what the command printed from a byte on (counted from 0). */
+    /** Returns a script that prints the output from a zero-based byte offset. */
     String rest(long from) {
         return "[ ! -e " + folder() + "/out ] || tail -c +" + (from + 1) + " " + folder() + "/out";
     }
 
-    /** Notes that somebody was given the result of a command that failed. */
+    /** Returns a script that marks the command's failure as reported to a caller. */
     String told() {
         return ": > " + folder() + "/told";
     }
 
-    /** Sets the folder of a command aside that died without a status, so that its id is free again. */
+    /**
+     * Returns a script that moves aside the directory of a command that died without an exit status, so that its ID can
+     * be reused.
+     */
     String setAside() {
         String aside = folder() + ".broken.$$";
         return "mv " + folder() + " " + aside + " && echo broken > " + aside + "/rc";

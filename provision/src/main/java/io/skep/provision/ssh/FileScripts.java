@@ -3,20 +3,23 @@ package io.skep.provision.ssh;
 import io.skep.plans.remote.Command;
 import java.util.List;
 
-/** The shell lines that move files to and from a host; run as root, the content going through standard input and output. */
+/**
+ * Generates the shell scripts that transfer files to and from a host. They run as root and pass the content through
+ * standard input and output.
+ */
 final class FileScripts {
 
-    /** The exit status that says that there is no such file. */
+    /** The exit status when the file does not exist. */
     static final int NO_FILE = 66;
 
-    /** The exit status that says that less came than was announced. */
+    /** The exit status when the upload is shorter than the announced size. */
     static final int BROKE_OFF = 67;
 
     private FileScripts() {}
 
     /**
-     * Writes standard input to a file, atomically. Where the connection breaks in the middle the input just ends, so the size is checked
-     * before the file takes its place.
+     * Returns a script that writes standard input to a file atomically. A lost connection looks like a normal end of
+     * input, so the script checks the size before it replaces the file.
      */
     static String write(String path, String mode, long size) {
         int slash = path.lastIndexOf('/');
@@ -38,7 +41,7 @@ final class FileScripts {
                 "mv -fT -- \"$new\" " + quoted(path));
     }
 
-    /** Prints a file; exits with {@link #NO_FILE} where there is none. */
+    /** Returns a script that prints a file, or exits with {@link #NO_FILE} if the file does not exist. */
     static String read(String path) {
         return "[ -e " + quoted(path) + " ] || exit " + NO_FILE + "\ncat -- " + quoted(path);
     }

@@ -6,30 +6,39 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 
-/** Files of one machine, read and written by one thread. Paths are that machine's own; relative ones begin where its user begins. */
+/**
+ * The file system of one machine. Paths use that machine's syntax, and relative paths start at the user's initial
+ * directory. Not thread-safe.
+ */
 public interface FileTree {
 
     /**
-     * A file or a folder.
+     * A file or a directory.
      *
-     * @param name without the folders before it
-     * @param size in bytes; 0 for a folder
-     * @param mode its permissions, such as octal 644
+     * @param name the last element of the path
+     * @param size the size in bytes, or 0 for a directory
+     * @param mode the permission bits, such as octal 644
      */
     record Entry(String name, boolean folder, long size, int mode) {}
 
-    /** What is at a path, links followed; empty where nothing is. */
+    /** Returns the entry at a path, following symbolic links, or empty if there is none. */
     Optional<Entry> at(String path) throws IOException;
 
-    /** What is in a folder, by name. Links are followed; what is neither file nor folder is left out. */
+    /**
+     * Lists a directory, sorted by name. Follows symbolic links and omits anything that is not a regular file or a
+     * directory.
+     */
     List<Entry> in(String folder) throws IOException;
 
-    /** A file's content, from its beginning; closed by the caller. */
+    /** Opens a file for reading. The caller must close the stream. */
     InputStream read(String path) throws IOException;
 
-    /** A new or emptied file to write; closed by the caller, who knows only then that all is written. */
+    /**
+     * Creates or truncates a file for writing. The caller must close the stream; the write is confirmed only when
+     * closing succeeds.
+     */
     OutputStream write(String path, int mode) throws IOException;
 
-    /** Makes a folder in one that is there. */
+    /** Creates a directory whose parent already exists. */
     void make(String folder, int mode) throws IOException;
 }

@@ -18,13 +18,16 @@ import net.schmizz.sshj.sftp.RemoteFile;
 import net.schmizz.sshj.sftp.RemoteResourceInfo;
 import net.schmizz.sshj.sftp.SFTPClient;
 
-/** A host's files over SFTP (draft-ietf-secsh-filexfer-02), with the rights of the user who logs in. Made by {@link SshConnections#files}. */
+/**
+ * Accesses a host's files over SFTP (draft-ietf-secsh-filexfer-02) with the login user's permissions. Created by {@link
+ * SshConnections#files}.
+ */
 public final class HostFiles implements FileTree, AutoCloseable {
 
-    /** So many requests are on the way at once. */
+    /** The number of requests in flight at once. */
     private static final int AHEAD = 16;
 
-    /** What every server takes at once; more in one request may never be answered. */
+    /** The largest write that every server accepts. A larger request may never be answered. */
     private static final int PIECE = 32 * 1024;
 
     private final String host;

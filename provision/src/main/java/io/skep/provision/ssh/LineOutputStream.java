@@ -5,7 +5,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Gives each whole line of UTF-8 text to a listener as soon as it is complete; the rest when it is closed. Keeps nothing else. */
+/**
+ * Passes each line of UTF-8 text to a listener as soon as it is complete, and any unterminated last line on close.
+ * Buffers only the current line.
+ */
 final class LineOutputStream extends OutputStream {
 
     private final Consumer<String> listener;

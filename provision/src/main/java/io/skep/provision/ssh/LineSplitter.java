@@ -5,7 +5,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** Gives each whole line of UTF-8 text to a listener as soon as it is complete; the rest when it is closed. Keeps and counts the bytes. */
+/**
+ * Passes each line of UTF-8 text to a listener like {@link LineOutputStream}, and also retains and counts all bytes.
+ */
 final class LineSplitter extends OutputStream {
 
     private final ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -33,12 +35,12 @@ final class LineSplitter extends OutputStream {
         write(bytes, 0, bytes.length);
     }
 
-    /** How many bytes have come so far. */
+    /** Returns the number of bytes written so far. */
     synchronized long count() {
         return all.size();
     }
 
-    /** Everything that has come so far. */
+    /** Returns everything written so far. */
     synchronized String text() {
         return all.toString(StandardCharsets.UTF_8);
     }

@@ -1,9 +1,15 @@
 package io.skep.provision.ssh;
 
-/** Keeps the docker client in skep's own commands on the host's engine. Commands that a user types are left as they are. */
+/**
+ * Points the docker CLI in skep's own commands at the host's local engine. Commands that a user supplies are not
+ * affected.
+ */
 final class LocalEngine {
 
-    /** DOCKER_HOST takes precedence over root's current context; the other variables may come from /etc/environment. */
+    /**
+     * The shell prefix that selects the engine. DOCKER_HOST overrides root's current context; the other variables may
+     * come from /etc/environment.
+     */
     static final String SELECTED =
             "unset DOCKER_CONTEXT DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_API_VERSION; export DOCKER_HOST=unix:///var/run/docker.sock";
 

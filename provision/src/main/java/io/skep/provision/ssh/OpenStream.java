@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A stream that is open, and how it is closed. */
+/** A {@link RemoteStream} made of an input, an output and a close action. */
 record OpenStream(InputStream in, OutputStream out, Closing closing) implements RemoteStream {
 
-    /** Closes what carries the stream. */
+    /** Closes the underlying channel or session. */
     @FunctionalInterface
     interface Closing {
         void close() throws IOException;

@@ -5,8 +5,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A command's output without what precedes it: whatever the login shell, its startup files or sudo print before {@link #MARKER}.
- * Read by one thread; {@link #text} is for after that has ended.
+ * Filters a command's output, dropping whatever the login shell, its startup files or sudo print before {@link
+ * #MARKER}.
+ *
+ * <p>Not thread-safe: one thread reads, and {@link #text} may be called only after that thread has finished.
  */
 final class PreambleFilter extends InputStream {
 
@@ -18,7 +20,7 @@ final class PreambleFilter extends InputStream {
 
     private final InputStream in;
 
-    /** One char for each byte. */
+    /** The skipped bytes, one per char. */
     private final StringBuilder skipped = new StringBuilder();
 
     private volatile boolean started;
@@ -27,12 +29,12 @@ final class PreambleFilter extends InputStream {
         this.in = in;
     }
 
-    /** Whether the marker has arrived. Without it, the command has not run. */
+    /** Returns whether the marker has arrived. Without it, the command has not run. */
     boolean started() {
         return started;
     }
 
-    /** The end of what was printed before the marker. */
+    /** Returns the last few kilobytes of what was printed before the marker. */
     String text() {
         byte[] bytes = skipped.toString().replace(END, "").getBytes(StandardCharsets.ISO_8859_1);
         return new String(bytes, StandardCharsets.UTF_8).strip();

@@ -16,34 +16,37 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.Signal;
 
 /**
- * One line run in one session to its end: its input written, its output copied while it runs, within a time limit.
+ * Runs one command line to completion in one SSH session, streaming its input and output, with a timeout.
  *
- * @param shown what to call the command in errors; holds no secret
- * @param line what is sent
- * @param input what it reads
- * @param out where its standard output goes
+ * @param shown the name of the command in error messages; must not contain secrets
+ * @param line the command line to send
+ * @param input the command's standard input
+ * @param out receives the command's standard output
  */
 record RemoteExec(String host, String shown, String line, InputStream input, OutputStream out, Duration limit) {
 
     /**
-     * How a command ended.
+     * The result of a command.
      *
-     * @param err what it printed to standard error
-     * @param unsent why not all of the input was sent
-     * @param instead what the host printed instead of starting the command; empty if it started
+     * @param err its standard error
+     * @param unsent the failure that prevented sending all of the input, if any
+     * @param instead what the host printed instead of starting the command; empty if the command started
      */
     record Ended(int exit, String err, Optional<IOException> unsent, Optional<String> instead) {}
 
     private static final Duration LAST_WORDS = Duration.ofSeconds(10);
 
-    /** Runs it. When its time is over, or on an interrupt, one stops waiting for it; it may go on. */
+    /** Runs the command. A timeout or an interrupt only stops the wait; the command may keep running on the host. */
     Ended in(SessionSlot slot) throws LinkLostException, RemoteException, InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Ended ended = in(slot, err);
         return new Ended(ended.exit, err.toString(StandardCharsets.UTF_8) + ended.err, ended.unsent, ended.instead);
     }
 
-    /** The same, with its standard error copied to {@code err} while it runs; of that, only what a signal did is told again. */
+    /**
+     * Runs the command and streams its standard error to {@code err}. The result's {@code err} then holds only the
+     * notice of a terminating signal.
+     */
     Ended in(SessionSlot slot, OutputStream err) throws LinkLostException, RemoteException, InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         Session.Command command = slot.exec(line);
@@ -54,9 +57,9 @@ record RemoteExec(String host, String shown, String line, InputStream input, Out
         StreamPump complaining = StreamPump.start(stderr, err);
         if (!printing.ended(left(end)) || !complaining.ended(left(end))) {
             throw RemoteException.stillOpen(
-                    "a command on " + host + " did not end within " + limit.toSeconds() + " s: " + shown);
+                    "a command on " + host + " did not finish within " + limit.toSeconds() + " s: " + shown);
         }
-        Optional<Integer> exit = exit(command);
+        Optional<Integer> exit = awaitExitStatus(command);
         if (exit.isEmpty()) {
             throw lost(printing, writing);
         }
@@ -68,17 +71,17 @@ record RemoteExec(String host, String shown, String line, InputStream input, Out
     private void feed(Session.Command command) throws IOException {
         try (OutputStream feed = command.getOutputStream()) {
             input.transferTo(feed);
-            // To close is not enough: SSHJ then drops what the host has no room for at the moment.
+            // Closing is not enough: SSHJ would drop the data that does not fit in the host's current window.
             feed.flush();
         }
     }
 
-    private static Optional<Integer> exit(Session.Command command) {
+    private static Optional<Integer> awaitExitStatus(Session.Command command) {
         try {
             command.join(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ConnectionException broken) {
-            // What counts is whether a status came before the connection broke.
-            System.getLogger(RemoteExec.class.getName()).log(System.Logger.Level.DEBUG, "while ending", broken);
+            // Only the arrival of an exit status before the connection broke matters.
+            System.getLogger(RemoteExec.class.getName()).log(System.Logger.Level.DEBUG, "connection failed while waiting for the exit status", broken);
         }
         Integer status = command.getExitStatus();
         Signal signal = command.getExitSignal();

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a shell line is run as root on a host, whatever the login shell of the user is: in a POSIX shell, with plain English messages and the
- * usual search path; for other users than root through {@code sudo}, which is told its password, where there is one, before the command's
- * own input.
+ * Builds command lines that run a script as root, whatever the user's login shell is. The script runs in a POSIX shell
+ * with the C locale and the standard search path. Users other than root go through {@code sudo}, which receives its
+ * password, if there is one, ahead of the command's own input.
  *
- * <p>sshd hands the line to the login shell, which may be fish or tcsh. Shells agree on single-quoted words only while these hold no quote,
- * backslash pair, exclamation mark or line break, so the script travels escaped and {@code printf} restores it.
+ * <p>sshd passes the line to the login shell, which may be fish or tcsh. Shells agree on single-quoted arguments only
+ * if these contain no quote, backslash pair, exclamation mark or line break, so the script is sent escaped and {@code
+ * printf} restores it.
  */
 final class RootShell {
 
@@ -31,14 +32,17 @@ final class RootShell {
     private static final int SIGNALS = 128;
     private static final int LAST_SIGNAL = 192;
 
-    /** csh limits the length of a word. */
+    /** csh limits the length of an argument. */
     private static final int LONGEST_WORD = 900;
 
     private static final String MARK = "skep begins here";
     private static final String ANNOUNCE = "echo " + PreambleFilter.MARKER + "; echo " + PreambleFilter.MARKER + " >&2";
     private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
 
-    /** Whether sudo takes the password is its own affair: what it left of the lines before the mark is no input of the command. */
+    /**
+     * Discards input up to the marker line and then starts the script, because sudo may or may not have consumed the
+     * password.
+     */
     private static final String AFTER_MARK =
             "while IFS= read -r line; do [ \"$line\" = \"" + MARK + "\" ] && { " + START + "; }; done; exit 71";
 
@@ -57,12 +61,14 @@ final class RootShell {
         return host;
     }
 
-    /** Whether sudo is told a password: it is to be tried once, with {@link #trial}, before anything is run. */
+    /**
+     * Returns whether sudo is given a password. If so, verify it once with {@link #trial} before running any command.
+     */
     boolean asks() {
         return password.isPresent();
     }
 
-    /** The line to send. */
+    /** Returns the command line that runs the script as root. */
     String line(String script) {
         // With exec, no exit handler of the login shell prints after the command.
         List<String> words = new ArrayList<>(List.of("exec"));
@@ -75,7 +81,7 @@ final class RootShell {
         return Command.quoted(words);
     }
 
-    /** Arguments for {@code printf %b} that print the script. */
+    /** Returns the arguments for {@code printf %b} that print the script. */
     private static List<String> escaped(String script) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
@@ -84,7 +90,7 @@ final class RootShell {
                 words.add(word.toString());
                 word.setLength(0);
             }
-            // zsh expands an unquoted word that starts with an equals sign.
+            // zsh expands an unquoted argument that starts with an equals sign.
             boolean special = next == '\'' || next == '\\' || next == '!' || (next == '=' && word.isEmpty());
             if (next == '\n') {
                 word.append("\\n");
@@ -98,17 +104,20 @@ final class RootShell {
         return words;
     }
 
-    /** What is written to the line's standard input before the command's own. */
+    /** Returns the bytes to write to standard input ahead of the command's own input. */
     byte[] before() throws RemoteException {
         return asks() ? (revealed() + "\n" + MARK + "\n").getBytes(StandardCharsets.UTF_8) : new byte[0];
     }
 
-    /** The command's input with what comes before it. */
+    /** Returns the command's input, prefixed with the sudo password if there is one. */
     InputStream fed(InputStream input) throws RemoteException {
         return asks() ? new SequenceInputStream(new ByteArrayInputStream(before()), input) : input;
     }
 
-    /** A line that does nothing as root. Its input is the password and no more, so that a wrong one is tried only once. */
+    /**
+     * Returns a no-op command line that verifies the sudo password. Its only input is the password, so a wrong one is
+     * tried only once.
+     */
     String trial() {
         return Command.quoted(
                 List.of("exec", "env", "LC_ALL=C", "sudo", "-k", "-S", "-p", "", "--", "sh", "-c", ANNOUNCE));
@@ -124,20 +133,22 @@ final class RootShell {
             return text;
         }
         throw new RemoteException(
-                "cannot become root on " + host + ": the sudo_password of " + user + " is not known here", false);
+                "cannot become root on " + host + ": the sudo_password of " + user + " is not available", false);
     }
 
-    /** Fails unless the {@link #trial} went well: its command cannot fail, so it is sudo that refused, in whatever words. */
+    /**
+     * Throws unless the {@link #trial} succeeded. Its command cannot fail, so any failure is a rejection by sudo,
+     * whatever the message.
+     */
     void checkTrial(RemoteExec.Ended ended) throws RemoteException {
-        check(ended, "sudo on " + host + " does not make " + user + " root with the sudo_password given");
+        check(ended, "sudo on " + host + " failed for " + user + " with the configured sudo_password");
     }
 
-    /** Fails if the command did not start: sudo, the login shell or a forced command refused it. */
+    /** Throws if the command did not start because sudo, the login shell or a forced command rejected it. */
     void checkStarted(RemoteExec.Ended ended) throws RemoteException {
         check(
                 ended,
-                user + " can log in to " + host + " but cannot run commands there (try: ssh " + user + "@ADDRESS "
-                        + (user.equals("root") ? "" : "sudo ") + "true). The host answered");
+                user + " can log in to " + host + " but cannot run commands there (test with `ssh " + user + "@ADDRESS " + (user.equals("root") ? "" : "sudo ") + "true`). The host responded");
     }
 
     private void check(RemoteExec.Ended ended, String failure) throws RemoteException {
@@ -150,10 +161,10 @@ final class RootShell {
         if (bySudo.isPresent()) {
             throw new RemoteException(bySudo.get(), false);
         }
-        // Forced commands of cloud images print their advice and exit with 142, so the status alone does not show a
+        // Forced commands in cloud images print advice and exit with 142, so the status alone does not indicate a
         // signal.
         if (!ended.err().isEmpty() || (printed.isEmpty() && exit > SIGNALS && exit <= LAST_SIGNAL)) {
-            throw new RemoteException("a signal ended the session on " + host + " before the command started", true);
+            throw new RemoteException("a signal terminated the session on " + host + " before the command started", true);
         }
         throw new RemoteException(failure + ": " + (printed.isEmpty() ? "exit status " + exit : printed), false);
     }
@@ -162,11 +173,10 @@ final class RootShell {
         String who = user + " on " + host;
         String allow = "as root on the host, run: echo '" + user + " ALL=(ALL) NOPASSWD:ALL' > /etc/sudoers.d/skep";
         if (exit == 127 && printed.lines().anyMatch(line -> line.matches("env: .*sudo.*(not found|No such file).*"))) {
-            return Optional.of(who + " is not root and there is no sudo; install sudo there, or log in as root");
+            return Optional.of(who + " is not root, and sudo is not installed. Install sudo on the host, or log in as root");
         }
         if (printed.contains("sudo: sorry, you must have a tty")) {
-            return Optional.of(who + " may use sudo on a terminal only; on the host, run: echo 'Defaults:" + user
-                    + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
+            return Optional.of(who + " may use sudo only on a terminal. On the host, run: echo 'Defaults:" + user + " !requiretty' | sudo tee /etc/sudoers.d/skep-" + user);
         }
         if (printed.contains("is not in the sudoers file") || printed.contains("may not run sudo")) {
             return Optional.of(who + " may not become root: the user is not in the sudoers file; " + allow);
@@ -176,11 +186,10 @@ final class RootShell {
         }
         if (asks()
                 && (printed.contains("incorrect password attempt") || printed.contains("no password was provided"))) {
-            return Optional.of("sudo on " + host + " does not take the sudo_password given for " + user);
+            return Optional.of("sudo on " + host + " rejected the sudo_password for " + user);
         }
         if (printed.contains("sudo: a password is required") || printed.contains("sudo: a terminal is required")) {
-            return Optional.of(who + " may not become root without a password, or is not in the sudoers file; set"
-                    + " sudo_password = var.NAME in its driver block or, " + allow);
+            return Optional.of(who + " may not become root without a password, or is not in the sudoers file. Set" + " sudo_password = var.NAME in the driver block or, " + allow);
         }
         return Optional.empty();
     }

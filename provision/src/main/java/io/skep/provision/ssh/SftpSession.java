@@ -19,7 +19,9 @@ final class SftpSession extends SFTPEngine {
         return new SFTPClient(new SftpSession(client).init());
     }
 
-    /** SSHJ takes its input stream from here, once, and offers no other way to filter it. */
+    /**
+     * Wraps the subsystem to filter its input. SSHJ gets its input stream from here, once, and offers no other hook.
+     */
     @Override
     public Subsystem getSubsystem() {
         return (Subsystem) Proxy.newProxyInstance(
@@ -30,7 +32,7 @@ final class SftpSession extends SFTPEngine {
                         : method.invoke(sub, arguments));
     }
 
-    /** Starts at the first zero byte: text has none, and the length of the first packet begins with one. */
+    /** Skips to the first zero byte. Text contains none, and the length field of the first packet starts with one. */
     static final class AfterText extends ChannelInput {
         private boolean started;
 

@@ -19,8 +19,8 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
 /**
- * Opens streams to unix sockets of a host: through a channel of the connection where the login user may open the socket, else through a
- * command that root runs there.
+ * Opens streams to Unix sockets on a host. Uses an SSH channel if the login user may open the socket, and otherwise
+ * runs {@code docker system dial-stdio} as root.
  */
 final class SocketDialer {
 
@@ -48,7 +48,7 @@ final class SocketDialer {
                 return channel(socketPath);
             } catch (OpenFailException refused) {
                 checkThere(socketPath);
-                LOG.log(System.Logger.Level.DEBUG, "no channel to " + socketPath + " on " + host, refused);
+                LOG.log(System.Logger.Level.DEBUG, "cannot open a channel to " + socketPath + " on " + host, refused);
                 channelRefused = true;
             }
         }
@@ -89,8 +89,7 @@ final class SocketDialer {
             shell.checkStarted(ended);
             if (ended.exit() != 0) {
                 throw new RemoteException(
-                        "there is no socket " + socketPath + " on " + host
-                                + "; is Docker Engine running there? On the host type: systemctl status docker",
+                        "socket " + socketPath + " does not exist on " + host + ". Run `systemctl status docker` on the host to check that Docker Engine is running",
                         true);
             }
         } catch (LinkLostException lost) {

@@ -23,8 +23,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A host over SSH. Every command runs as root. What only reads, and what may be done twice without harm, is tried again when the connection
- * breaks; any other command is not, and its error is retryable.
+ * A {@link Connection} over SSH that runs every command as root.
+ *
+ * <p>Read-only commands and idempotent operations are retried when the connection breaks. Any other command is not
+ * repeated and fails with a retryable error.
  */
 final class SshConnection implements Connection {
 
@@ -49,7 +51,7 @@ final class SshConnection implements Connection {
         this.dialer = new SocketDialer(host, shell, links, sessions);
     }
 
-    /** Opens the connection now, waiting for a host that is still booting. */
+    /** Opens the connection now, waiting up to {@code timeout} for a host that is still booting. */
     void open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
         links.forCommands(patience, waiting);
         if (shell.asks()) {
@@ -57,7 +59,7 @@ final class SshConnection implements Connection {
         }
     }
 
-    /** Once: every wrong answer counts towards locking the user out. */
+    /** Verifies the sudo password only once, because every failed attempt counts toward locking the account. */
     private void trySudo() throws RemoteException, InterruptedException {
         sudoTrial.lockInterruptibly();
         try {
@@ -93,7 +95,7 @@ final class SshConnection implements Connection {
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
         if (command.changes()) {
-            throw new IllegalArgumentException("not a reading command: " + command);
+            throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return run(command);
     }
@@ -173,7 +175,7 @@ final class SshConnection implements Connection {
         return host;
     }
 
-    /** Where the input of a command comes from, afresh for each try. */
+    /** Supplies a command's input, as a new stream for each attempt. */
     @FunctionalInterface
     private interface Source {
         InputStream open() throws IOException;
@@ -185,7 +187,7 @@ final class SshConnection implements Connection {
         String script = FileScripts.write(path, mode, size);
         for (int attempt = 1; ; attempt++) {
             RemoteExec.Ended ended = exec("write " + path, script, content, new ByteArrayOutputStream(), limit, TRIES);
-            // Nothing has taken the file's place, so it may be sent again.
+            // A truncated upload has not replaced the file, so it is safe to retry.
             if (ended.exit() != FileScripts.BROKE_OFF || attempt >= TRIES) {
                 String why =
                         ended.unsent().map(cause -> ": " + cause.getMessage()).orElse("");
@@ -197,7 +199,7 @@ final class SshConnection implements Connection {
         }
     }
 
-    /** Runs a script that may be run twice; it is, when the connection breaks and what was printed can be taken back. */
+    /** Runs an idempotent script. Retries after a lost connection if the output written so far can be discarded. */
     private CommandResult script(String shown, String script, OutputStream out, Duration limit)
             throws RemoteException, InterruptedException {
         int tries = out instanceof ByteArrayOutputStream ? TRIES : 1;
@@ -222,14 +224,14 @@ final class SshConnection implements Connection {
                     printed.reset();
                 }
             } catch (IOException unreadable) {
-                throw new RemoteException("cannot read what was to be sent to " + host, false, unreadable);
+                throw new RemoteException("cannot read the input to send to " + host, false, unreadable);
             }
         }
     }
 
     private RemoteException lost(String shown, LinkLostException lost) {
         return new RemoteException(
-                "the connection to " + host + " was lost while this ran there: " + shown, true, lost);
+                "the connection to " + host + " was lost while running: " + shown, true, lost);
     }
 
     private void checked(String failure, CommandResult ended) throws RemoteException {

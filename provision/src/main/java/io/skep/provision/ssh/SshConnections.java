@@ -21,8 +21,10 @@ import java.util.function.Consumer;
 import net.schmizz.sshj.Config;
 
 /**
- * Opens SSH connections to hosts and keeps them: one for each host, shared by everybody, opened again when it was lost. Safe for use by
- * several threads. A jump is connected to once for all hosts behind it. Closing it closes every connection; commands started detached go on.
+ * Opens and caches SSH connections: one per host, shared by all callers and reopened when lost. All hosts behind a jump
+ * host share one connection to it.
+ *
+ * <p>Thread-safe. Closing this object closes every connection; detached commands keep running.
  */
 public final class SshConnections implements AutoCloseable {
 
@@ -33,17 +35,17 @@ public final class SshConnections implements AutoCloseable {
     private final LoginMethods.UserKeys userKeys;
     private final Map<Key, Kept> kept = new ConcurrentHashMap<>();
 
-    /** Connections of this process; keys come from files or from the agent that listens at {@code agentSocket}. */
+    /** Creates an instance that takes keys from files or from the agent at {@code agentSocket}. */
     public SshConnections(Optional<Path> agentSocket) {
         this(agentSocket, Optional.empty());
     }
 
-    /** The same, also with ssh's default identity files in {@code home}. */
+    /** Creates an instance that also tries ssh's default identity files in {@code home}. */
     SshConnections(Optional<Path> agentSocket, Optional<Path> home) {
         this.userKeys = new LoginMethods.UserKeys(agentSocket, home);
     }
 
-    /** Connections that use the agent of the environment, {@code SSH_AUTH_SOCK}, where there is one, and ssh's default identity files. */
+    /** Creates an instance that uses the agent at {@code SSH_AUTH_SOCK}, if set, and ssh's default identity files. */
     public static SshConnections ofEnvironment() {
         return new SshConnections(
                 Optional.ofNullable(System.getenv("SSH_AUTH_SOCK"))
@@ -53,20 +55,20 @@ public final class SshConnections implements AutoCloseable {
     }
 
     /**
-     * The connection to a host, open.
+     * Returns an open connection to a host.
      *
-     * @param host its name, for errors
-     * @param endpoint where and as whom; its secrets in clear and the way to it filled in
-     * @param patience how long to wait for a host that does not answer yet; zero: one try
-     * @throws RemoteException naming host, address and cause; retryable when the host may answer later and nobody has waited for it
-     *     yet: what a patience was too short for is not waited for again and again
+     * @param host the host's name, for error messages
+     * @param endpoint the address and credentials, with secrets revealed and jump hosts resolved
+     * @param patience how long to wait for a host that does not respond yet; zero means a single attempt
+     * @throws RemoteException naming the host, address and cause. It is retryable only if the host may respond later
+     *     and the timeout was zero, so that callers do not repeat a wait that has already timed out
      */
     public Connection connect(String host, Endpoint endpoint, Duration patience)
             throws RemoteException, InterruptedException {
         return connect(host, endpoint, patience, _ -> {});
     }
 
-    /** The same; {@code waiting} receives the reason while the host cannot be reached. */
+    /** Returns an open connection to a host, and passes the reason to {@code onWait} while the host is unreachable. */
     public Connection connect(String host, Endpoint endpoint, Duration patience, Consumer<String> waiting)
             throws RemoteException, InterruptedException {
         Kept found = kept.computeIfAbsent(new Key(host, endpoint), this::prepared);
@@ -78,7 +80,7 @@ public final class SshConnections implements AutoCloseable {
         return found.connection;
     }
 
-    /** The files of a host; the same connection carries them. Closed by the caller. */
+    /** Opens an SFTP session on the host's shared connection. The caller must close it. */
     public HostFiles files(String host, Endpoint endpoint, Duration patience)
             throws RemoteException, InterruptedException {
         SshLink link = kept.computeIfAbsent(new Key(host, endpoint), this::prepared)
@@ -90,8 +92,7 @@ public final class SshConnections implements AutoCloseable {
         } catch (IOException refused) {
             link.slots().release();
             throw new RemoteException(
-                    host + " carries no files (" + refused.getMessage()
-                            + "); in /etc/ssh/sshd_config there must be a line Subsystem sftp",
+                    "cannot start SFTP on " + host + " (" + refused.getMessage() + "). Check that /etc/ssh/sshd_config on the host has a \"Subsystem sftp\" line",
                     false,
                     refused);
         }
@@ -103,7 +104,7 @@ public final class SshConnections implements AutoCloseable {
         kept.clear();
     }
 
-    /** Not worth another try, but what was begun before the connection was lost may go on. */
+    /** Makes a failure non-retryable, while preserving whether an operation started earlier may still be running. */
     private static RemoteException waitedFor(RemoteException failed) {
         String message = String.valueOf(failed.getMessage());
         return failed.open() ? RemoteException.stillOpen(message, failed) : new RemoteException(message, false, failed);
@@ -116,7 +117,7 @@ public final class SshConnections implements AutoCloseable {
         return new Kept(new SshConnection(new RootShell(key.host, key.endpoint), links), links);
     }
 
-    /** A jump that is a host of the topology shares that one's connection. */
+    /** Returns the pool of a jump host. A jump host that is a host of the topology shares that host's connection. */
     private ConnectionPool linksOf(Jump.Machine jump) {
         return kept.computeIfAbsent(new Key(jump.name(), jump.endpoint()), this::prepared).links;
     }
@@ -125,12 +126,12 @@ public final class SshConnections implements AutoCloseable {
         return endpoint.legacyAlgorithms() ? OnceForOld.CONFIG : Once.CONFIG;
     }
 
-    /** Made on first use: it loads and tries every algorithm. */
+    /** Initialized lazily, because building the configuration loads and tests every algorithm. */
     private static final class Once {
         private static final Config CONFIG = SafeAlgorithms.config();
     }
 
-    /** The same, for machines so old that weak algorithms were allowed for them. */
+    /** Lazily holds the configuration for hosts that allow legacy algorithms. */
     private static final class OnceForOld {
         private static final Config CONFIG = SafeAlgorithms.withLegacy();
     }

@@ -6,10 +6,10 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Copies one stream to another in a virtual thread of its own, and remembers how that ended. */
+/** Copies one stream to another in its own virtual thread and records any failure. */
 final class StreamPump {
 
-    /** One copying, which may fail. */
+    /** A copy operation that may fail. */
     @FunctionalInterface
     interface Copying {
         void copy() throws IOException;
@@ -30,24 +30,24 @@ final class StreamPump {
         });
     }
 
-    /** Starts a copying. */
+    /** Starts the task in a new virtual thread. */
     static StreamPump start(Copying copying) {
         StreamPump pump = new StreamPump(copying);
         pump.thread.start();
         return pump;
     }
 
-    /** Starts copying everything there is in {@code from}. */
+    /** Starts copying {@code from} to {@code to} until end of stream. */
     static StreamPump start(InputStream from, OutputStream to) {
         return start(() -> from.transferTo(to));
     }
 
-    /** Waits for the end; false when it did not come in time. */
+    /** Waits for the copy to finish and returns false on timeout. */
     boolean ended(Duration limit) throws InterruptedException {
         return thread.join(limit);
     }
 
-    /** Why the copying broke off; empty where it did not (yet). */
+    /** Returns the exception that aborted the copy, or empty if there has been none so far. */
     Optional<IOException> failure() {
         return failure;
     }

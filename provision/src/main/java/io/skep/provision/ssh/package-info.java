@@ -1,6 +1,7 @@
 /**
- * Reaching hosts over SSH: the only package that knows SSHJ. {@link io.skep.provision.ssh.SshConnections} opens connections and keeps them;
- * everything else here is a detail of how host keys are checked, users log in, commands run and streams are opened.
+ * Runs commands, transfers files and opens socket streams on hosts over SSH. The entry point is {@link
+ * io.skep.provision.ssh.SshConnections}. Host key verification and login are in {@code auth}, and connection management
+ * is in {@code transport}. Only these packages use SSHJ.
  */
 @NullMarked
 package io.skep.provision.ssh;

@@ -18,9 +18,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Where the authority's keys are kept: one file in skep's own folder, replaced as a whole, for the owner alone. Nothing else holds them.
+ * Stores the CA's certificates and private keys in one file in the data directory. The file is replaced atomically and
+ * is readable only by its owner. The keys are stored nowhere else.
  *
- * @param ownFolder of the topology
+ * @param ownFolder the topology's data directory
  */
 record AuthorityFile(Path ownFolder) {
 
@@ -30,7 +31,7 @@ record AuthorityFile(Path ownFolder) {
     private static final String KEY = "key";
     private static final String FORMER = "former";
 
-    /** The folder of all that this package keeps there. */
+    /** Returns the directory that holds all TLS files. */
     static Path folder(Path ownFolder) {
         return ownFolder.resolve(FOLDER);
     }
@@ -39,7 +40,7 @@ record AuthorityFile(Path ownFolder) {
         return folder(ownFolder).resolve(NAME);
     }
 
-    /** What is kept; empty where there is no file. */
+    /** Returns the stored CA, or empty if the file does not exist. */
     Optional<CertificateAuthority> read() {
         return PrivateFiles.read(path()).map(this::read);
     }
@@ -62,10 +63,8 @@ record AuthorityFile(Path ownFolder) {
                 | IOException
                 | DateTimeException
                 | NoSuchElementException damaged) {
-            // The cause may hold a part of the file, and so of a key.
-            throw new UserError(path()
-                    + " is damaged: it holds no certificate authority. Put back a copy of it, or move it away and"
-                    + " write another value of rotate { ca } in the block tls, which makes a new authority");
+            // The cause is dropped because it may quote the file, and therefore a private key.
+            throw new UserError(path() + " is damaged: it does not contain a valid certificate authority. Restore it from a backup, or move it" + " away and change rotate { ca } in the tls block to create a new CA");
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What is in the spec of the authority, and the words it shares with those of clients and engines. */
+/** Defines the spec of the CA resource, and the attribute names that it shares with client and engine specs. */
 final class AuthoritySpec {
 
     static final String KEY_TYPE = "key_type";
@@ -27,10 +27,10 @@ final class AuthoritySpec {
     static final String ROTATION = "rotation";
     static final String CERTIFICATE = "certificate";
 
-    /** The value for which every engine's certificate was made anew: engines take it from here. */
+    /** The attribute that holds the value of {@code rotate.servers}. Engines read it from the CA's spec. */
     static final String SERVERS = "servers";
 
-    /** Whether this machine has the key; seen only, and never wanted. */
+    /** The attribute that says whether this machine has the CA's private key. It appears only in the observed state. */
     static final String SIGNS = "signs";
 
     static final Duration USUAL_VALID = Duration.ofDays(3650);
@@ -56,7 +56,7 @@ final class AuthoritySpec {
 
     private AuthoritySpec() {}
 
-    /** The spec that a block asks for. */
+    /** Builds the spec from the body of a {@code tls} block. */
     static Entries of(Entries body) {
         TreeMap<String, Value> spec = new TreeMap<>();
         boolean own = body.get(CA) instanceof Entries;
@@ -82,7 +82,7 @@ final class AuthoritySpec {
         }
     }
 
-    /** A duration in a spec. */
+    /** Returns a duration attribute of a spec, or {@code defaultValue} if it is not set. */
     static Duration duration(Entries spec, String name, Duration otherwise) {
         return Values.textOf(spec, name)
                 .flatMap(DurationSyntax::nanoseconds)

@@ -17,13 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The kind {@code tls}: the authority of a topology's certificates, whose keys are on the machine that runs skep. */
+/**
+ * The {@code tls} resource type: the topology's certificate authority (CA). Its private keys are on the machine that
+ * runs skep.
+ */
 public final class AuthorityType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The name of this type in resource addresses. */
     public static final String KIND = "tls";
 
-    /** What may change of it without a change of who is trusted. */
+    /** The attributes that can change without changing which CAs are trusted. */
     private static final Set<String> UNTOUCHED = Set.of(
             AuthoritySpec.VALID,
             AuthoritySpec.OVERLAP,
@@ -45,7 +48,10 @@ public final class AuthorityType implements ResourceType {
         return List.of(CertificateAuthority.CERTIFICATE, CertificateAuthority.BUNDLE, CertificateAuthority.EXPIRES);
     }
 
-    /** One that is recorded is there, also where this machine does not have its keys: then nothing can be signed here. */
+    /**
+     * Reads the CA. A CA in the state counts as present even if this machine does not have its keys, although it then
+     * cannot sign.
+     */
     @Override
     public Observed look(ReadContext window, RefreshTarget target) {
         Optional<CertificateAuthority> authority = CertificateAuthority.of(window, target.outputs());
@@ -72,7 +78,7 @@ public final class AuthorityType implements ResourceType {
         };
     }
 
-    /** Whether a change of the authority changes who is trusted: then every certificate has to follow. */
+    /** Returns whether a change alters which CAs are trusted, in which case every certificate must be updated too. */
     public static boolean changesTrust(Change change) {
         return switch (change) {
             case Change.Update update ->
@@ -82,7 +88,7 @@ public final class AuthorityType implements ResourceType {
         };
     }
 
-    /** Whether it can sign once a change is carried out. */
+    /** Returns whether the CA can sign on this machine after the change is applied. */
     static boolean signs(Observed seen, Change change) {
         boolean here = !(seen instanceof Observed.Present(Entries values, Entries _))
                 || Values.boolOf(values, AuthoritySpec.SIGNS).orElse(true);

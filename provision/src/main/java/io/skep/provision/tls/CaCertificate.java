@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificate of an authority, and its private key where this machine has it.
+ * A CA certificate, with its private key if this machine has it.
  *
- * @param key never shown or logged
+ * @param key the private key, which must never be printed or logged
  */
 record CaCertificate(X509Certificate certificate, Optional<PrivateKey> key) {
 
-    /** Whether it can sign. */
+    /** Returns whether the private key is available. */
     boolean signs() {
         return key.isPresent();
     }
 
-    /** Whether a text in PEM is its certificate. */
+    /** Returns whether the PEM text contains exactly this certificate. */
     boolean is(String pem) {
         try {
             return Pem.certificates(pem).equals(List.of(certificate));
@@ -30,7 +30,7 @@ record CaCertificate(X509Certificate certificate, Optional<PrivateKey> key) {
         }
     }
 
-    /** Whether a private key belongs to a certificate: what it signs is checked with the certificate. */
+    /** Returns whether a private key belongs to a certificate, by verifying a test signature. */
     static boolean fits(PrivateKey key, X509Certificate certificate) {
         try {
             byte[] sample = "skep".getBytes(StandardCharsets.US_ASCII);

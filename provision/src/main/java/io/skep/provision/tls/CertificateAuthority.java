@@ -21,17 +21,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The authority of a topology as this machine knows it: from skep's own folder, which has the keys, or from the record, which has none.
+ * The topology's certificate authority (CA), loaded either from the data directory, which has the private keys, or from
+ * the state, which does not.
  *
- * @param root that signs
- * @param former ones that are trusted beside it, the oldest first
- * @param since when it was made or taken up
- * @param rotated the value of {@code rotate} for which it was made; empty where there was none
- * @param after serial number of the one it took the place of; empty where it is the first
+ * @param root the current CA certificate
+ * @param former previous CA certificates that are still trusted, oldest first
+ * @param since when the current CA was created or adopted
+ * @param rotated the value of {@code rotate.ca} for which it was created; empty if that was not set
+ * @param after the serial number of the CA that it replaced; empty for the first CA
  */
 public record CertificateAuthority(CaCertificate root, List<CaCertificate> former, Instant since, String rotated, String after) {
 
-    /** The only one of a topology. */
+    /** The address of the topology's only CA. */
     public static final Address ADDRESS = Address.of("tls", "authority");
 
     static final String CERTIFICATE = "certificate";
@@ -45,12 +46,15 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
         former = List.copyOf(former);
     }
 
-    /** What is known: the file counts, unless the record tells of an authority that came after it, which was made on another machine. */
+    /**
+     * Loads the CA. The local file takes precedence, unless the state holds a newer CA that was created on another
+     * machine.
+     */
     static Optional<CertificateAuthority> of(ReadContext window) {
         return of(window, window.outputs(ADDRESS));
     }
 
-    /** The same where these outputs are recorded. */
+    /** Loads the CA, using {@code outputs} as its outputs in the state. */
     static Optional<CertificateAuthority> of(ReadContext window, Entries outputs) {
         Optional<CertificateAuthority> recorded = recorded(outputs);
         Optional<CertificateAuthority> kept = new AuthorityFile(window.ownFolder()).read();
@@ -78,11 +82,11 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
                     Values.textOf(outputs, ROTATED).orElse(""),
                     Values.textOf(outputs, AFTER).orElse("")));
         } catch (CertificateException | DateTimeParseException broken) {
-            throw new IllegalStateException("the record of " + ADDRESS + " is damaged: " + broken.getMessage(), broken);
+            throw new IllegalStateException("the state of " + ADDRESS + " is damaged: " + broken.getMessage(), broken);
         }
     }
 
-    /** Whether the CA in a data directory is the one that a state records, or its successor. */
+    /** Returns whether the CA in a data directory is the one in the state, or its successor. */
     public static boolean isCurrent(Path dataDirectory, State state) {
         Optional<CertificateAuthority> recorded =
                 state.recorded(ADDRESS).map(ResourceState::outputs).flatMap(CertificateAuthority::recorded);
@@ -105,21 +109,21 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
         return root.certificate().getSerialNumber().toString(16);
     }
 
-    /** Every authority that is trusted now; the one that signs comes first. */
+    /** Returns all currently trusted CA certificates, starting with the current one. */
     public List<X509Certificate> trusted() {
         return Stream.concat(Stream.of(root), former.stream())
                 .map(CaCertificate::certificate)
                 .toList();
     }
 
-    /** The certificates that are trusted now, as text. */
+    /** Returns all currently trusted CA certificates in PEM format. */
     public String bundle() {
         return Pem.of(trusted());
     }
 
     /**
-     * Who signs a server's certificate: while a former authority is trusted, it does, since some clients know no other yet. Empty where this
-     * machine has no key that could.
+     * Returns the CA that signs server certificates, or empty if this machine has no suitable key. A previous CA is
+     * preferred while it is trusted, because some clients do not know the new one yet.
      */
     Optional<CaCertificate> serverSigner(Instant now) {
         return Stream.concat(former.stream(), Stream.of(root))
@@ -129,24 +133,27 @@ public record CertificateAuthority(CaCertificate root, List<CaCertificate> forme
                 .findFirst();
     }
 
-    /** Whether the former ones have been trusted long enough. */
+    /** Returns whether there are previous CAs whose overlap period has ended. */
     boolean settled(Duration overlap, Instant now) {
         return !former.isEmpty() && !now.isBefore(since.plus(overlap));
     }
 
-    /** It alone is trusted from now on. */
+    /** Returns a copy that no longer trusts the previous CAs. */
     CertificateAuthority alone() {
         return new CertificateAuthority(root, List.of(), since, rotated, after);
     }
 
-    /** Another one takes its place; it stays trusted beside it where that is asked for. */
+    /**
+     * Returns the CA that results from rotating to {@code next}. If {@code overlap} is true, the existing certificates
+     * remain trusted.
+     */
     CertificateAuthority followedBy(CaCertificate next, boolean overlap, Instant now, String value) {
         List<CaCertificate> trusted = new ArrayList<>(former);
         trusted.add(root);
         return new CertificateAuthority(next, overlap ? trusted : List.of(), now, value, serial(root));
     }
 
-    /** What may be known of it by everybody. */
+    /** Returns the resource's outputs, which contain no secrets. */
     Entries outputs() {
         TreeMap<String, Value> outputs = new TreeMap<>();
         outputs.put(CERTIFICATE, Values.text(Pem.of(root.certificate())));

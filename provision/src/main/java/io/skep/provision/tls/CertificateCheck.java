@@ -11,21 +11,25 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a certificate is held against.
+ * Checks a certificate against its requirements. The resulting status is an observed value that plans store and other
+ * code compares.
  *
- * @param issuers the authorities that count
- * @param type the word for the kind of its key
- * @param names it must have at least
- * @param asks whether a client shows it
+ * @param issuers the accepted CAs
+ * @param type the required key type, as named in a topology
+ * @param names the subject alternative names that the certificate must include
+ * @param asks whether the certificate must allow client authentication; if false, it must not
  */
 record CertificateCheck(List<X509Certificate> issuers, String type, SortedSet<String> names, boolean asks) {
 
-    /** What counts as in order; the value of the attribute {@code certificate} of all that have one. */
+    /**
+     * The status of a certificate that meets all requirements, and the desired value of every {@code certificate}
+     * status attribute.
+     */
     static final String VALID = "valid";
 
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
 
-    /** What is wrong with the first certificate of a text in PEM; {@link #VALID} where nothing is. */
+    /** Returns the status of the first certificate in the PEM text: {@link #VALID} or a description of its problem. */
     String judged(String pem, Instant now) {
         if (pem.isBlank()) {
             return "missing";
@@ -62,7 +66,7 @@ record CertificateCheck(List<X509Certificate> issuers, String type, SortedSet<St
         }
     }
 
-    /** Whether an authority signed a certificate, with this very key. */
+    /** Returns whether the certificate names this issuer and was signed with its key. */
     static boolean signed(X509Certificate certificate, X509Certificate issuer) {
         try {
             certificate.verify(issuer.getPublicKey());

@@ -35,18 +35,21 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Makes certificates as RFC 5280 describes them, signed with the JDK's own algorithms. They are valid from a little before they are made,
- * for clocks that go wrong, and never longer than the authority that signs them.
+ * Issues X.509 certificates (RFC 5280), signed with the JDK's own algorithms. Certificates are backdated slightly to
+ * tolerate clock skew and never outlive their CA.
  *
- * @param random for keys and serial numbers
- * @param now the present moment
+ * @param random the source of keys and serial numbers
+ * @param now the time of issue
  */
 public record CertificateIssuer(SecureRandom random, Instant now) {
 
     private static final Duration EARLIER = Duration.ofMinutes(10);
     private static final int SERIAL_BITS = 127;
 
-    /** A new authority. Its name holds its serial number, so that two of one topology are never taken for each other. */
+    /**
+     * Creates a self-signed CA. Its name includes part of its serial number, so that two CAs of one topology cannot be
+     * confused.
+     */
     CaCertificate authority(String name, KeyType type, Duration valid) {
         KeyPair pair = type.pair(random);
         BigInteger serial = serial();
@@ -65,11 +68,11 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
     }
 
     /**
-     * A certificate with which a server shows who it is.
+     * Issues a server certificate with a new key.
      *
-     * @param name the first thing people see of it
-     * @param names host names and IP addresses by which it is asked
-     * @param peer whether it asks other servers with it, too
+     * @param name the common name
+     * @param names the host names and IP addresses that clients connect to
+     * @param peer whether the certificate also allows client authentication to other servers
      */
     IssuedCertificate server(CaCertificate signer, String name, SortedSet<String> names, KeyType type, Duration valid, boolean peer) {
         KeyPair pair = type.pair(random);
@@ -85,13 +88,13 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
                 Optional.of(pair.getPrivate()));
     }
 
-    /** A certificate with which a client shows who it is. */
+    /** Issues a client certificate with a new key. */
     IssuedCertificate client(CaCertificate signer, String name, KeyType type, Duration valid) {
         KeyPair pair = type.pair(random);
         return new IssuedCertificate(client(signer, name, pair.getPublic(), valid).certificate(), Optional.of(pair.getPrivate()));
     }
 
-    /** The same for a key that the client has already: it may be used with the certificate from before, too. */
+    /** Issues a client certificate for an existing key, which remains usable with its previous certificate. */
     IssuedCertificate client(CaCertificate signer, String name, PublicKey key, Duration valid) {
         return new IssuedCertificate(
                 leaf(signer, name, key, valid, List.of(KeyPurposeId.id_kp_clientAuth), Optional.empty()),
@@ -144,14 +147,14 @@ public record CertificateIssuer(SecureRandom random, Instant now) {
         try {
             return making.make();
         } catch (GeneralSecurityException | OperatorCreationException failed) {
-            throw new IllegalStateException("this Java cannot make a certificate: " + failed.getMessage(), failed);
+            throw new IllegalStateException("this Java runtime cannot create a certificate: " + failed.getMessage(), failed);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
     private BigInteger serial() {
-        // The highest bit is set: a serial number is positive, and always of the same length.
+        // Setting the highest bit makes every serial number positive and of the same length.
         return new BigInteger(SERIAL_BITS, random).setBit(SERIAL_BITS - 1);
     }
 

@@ -7,9 +7,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The files of a client on the machine that runs skep, named as the {@code docker} command wants them in {@code DOCKER_CERT_PATH}.
+ * A client's TLS files on the machine that runs skep, named as the {@code docker} CLI expects them in {@code
+ * DOCKER_CERT_PATH}.
  *
- * @param folder of this one client
+ * @param folder the client's directory
  */
 public record ClientFiles(Path folder) {
 
@@ -17,22 +18,25 @@ public record ClientFiles(Path folder) {
     private static final String CERTIFICATE = "cert.pem";
     private static final String KEY = "key.pem";
 
-    /** Those of a client by its name, in skep's own folder. */
+    /** Returns the files of the named client in the data directory. */
     public static ClientFiles of(Path ownFolder, String client) {
         return new ClientFiles(AuthorityFile.folder(ownFolder).resolve(client));
     }
 
-    /** Its certificate as text; empty where there is none. */
+    /** Returns the client's certificate in PEM format, or an empty string if there is none. */
     String certificate() {
         return PrivateFiles.read(folder.resolve(CERTIFICATE)).orElse("");
     }
 
-    /** The authorities it trusts, as text; empty where there are none. */
+    /** Returns the CA certificates that the client trusts in PEM format, or an empty string if there are none. */
     String trusted() {
         return PrivateFiles.read(folder.resolve(CA)).orElse("");
     }
 
-    /** Whether these files differ from what a state records: the CA was rotated, or the certificate renewed, on another machine. */
+    /**
+     * Returns whether these files differ from the state, because the CA was rotated or the certificate renewed on
+     * another machine.
+     */
     public boolean outdated(State state, Address client) {
         return differs(state, client, ClientType.CERTIFICATE, certificate())
                 || differs(state, CertificateAuthority.ADDRESS, CertificateAuthority.BUNDLE, trusted());
@@ -45,19 +49,19 @@ public record ClientFiles(Path folder) {
                 .isPresent();
     }
 
-    /** Whether it has all of them. */
+    /** Returns whether the certificate, the CA bundle and the key all exist. */
     boolean complete() {
         return !certificate().isEmpty()
                 && !trusted().isEmpty()
                 && PrivateFiles.read(folder.resolve(KEY)).isPresent();
     }
 
-    /** Its private key as text; never shown or logged. */
+    /** Returns the private key in PEM format. It must never be printed or logged. */
     Optional<String> key() {
         return PrivateFiles.read(folder.resolve(KEY));
     }
 
-    /** Writes all of them: each is replaced as a whole, and what says the same stays. */
+    /** Writes the files. Each one is replaced atomically, and only if its content differs. */
     void write(String trusted, String certificate, Optional<String> key) {
         key.ifPresent(text -> PrivateFiles.write(folder.resolve(KEY), text));
         PrivateFiles.write(folder.resolve(CA), trusted);

@@ -28,16 +28,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The kind {@code client}: somebody who has a certificate with which the engines let them in. */
+/** The {@code client} resource type: a client certificate that grants access to the engines. */
 public final class ClientType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The name of this type in resource addresses. */
     public static final String KIND = "client";
 
-    /** The client's certificate, in PEM: an output. */
+    /** The output that holds the client's certificate in PEM format. */
     public static final String CERTIFICATE = "certificate";
 
-    /** What is said of one that is in order itself, of a client that trusts other authorities. */
+    /** The status of a valid certificate whose client trusts a different set of CAs. */
     static final String TRUSTS_OTHERS = "trusts other servers";
 
     private static final Schema SCHEMA = Schema.of(
@@ -65,7 +65,10 @@ public final class ClientType implements ResourceType {
         return List.of(CERTIFICATE);
     }
 
-    /** The files of a client are on one machine: where neither they nor the authority's keys are, the record is believed. */
+    /**
+     * Reads the client's files, which exist on only one machine. If this machine has neither the files nor the CA's
+     * key, uses the certificate in the state.
+     */
     @Override
     public Observed look(ReadContext window, RefreshTarget target) {
         ClientFiles files = ClientFiles.of(window.ownFolder(), target.address().name());
@@ -103,7 +106,9 @@ public final class ClientType implements ResourceType {
         }
     }
 
-    /** All but its standing is as it was asked for last. */
+    /**
+     * Returns the observed values: the certificate's status, plus the other attributes as they were last configured.
+     */
     private static Entries values(RefreshTarget target, String standing) {
         Entries asked = target.wanted().orElse(target.spec());
         TreeMap<String, Value> values = new TreeMap<>();
@@ -152,12 +157,12 @@ public final class ClientType implements ResourceType {
                 : List.of();
     }
 
-    /** Where a client's files are. */
+    /** Returns why a client cannot be renamed, or empty if the move keeps its name. */
     @Override
     public Optional<String> bound(Address from, Address to, Entries spec) {
         return from.name().equals(to.name())
                 ? Optional.empty()
-                : Optional.of("its certificate bears its name, and so does the folder of its files");
+                : Optional.of("its certificate and the directory of its files both contain its name");
     }
 
     @Override

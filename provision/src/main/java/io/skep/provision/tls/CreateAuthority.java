@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the authority of a topology, makes another one where that is due, and ends the trust in former ones. Its keys are kept on the machine that
- * runs skep and nowhere else. What is due follows from the file and the spec, so that a second run does nothing.
+ * Creates the topology's CA, rotates it when due, and stops trusting previous CAs after the overlap period. The private
+ * keys are stored only on the machine that runs skep.
+ *
+ * <p>Idempotent: the action follows from the CA file and the spec.
  */
 public record CreateAuthority(Address address, Entries spec) implements Step {
 
@@ -28,8 +30,8 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
     @Override
     public String title() {
         return AuthoritySpec.own(spec).isPresent()
-                ? "Take up the certificate authority of the topology"
-                : "See to the certificate authority";
+                ? "Adopt the topology's certificate authority"
+                : "Create or update the certificate authority";
     }
 
     @Override
@@ -38,7 +40,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
         AuthorityFile file = new AuthorityFile(world.ownFolder());
         Optional<CertificateAuthority> there = CertificateAuthority.of(world, world.outputs(address));
         CertificateAuthority now = there.isPresent() ? mended(world, there.get(), wanted) : fresh(world, wanted);
-        // Without a key there is nothing to keep here that the record does not tell.
+        // Without a private key, the file would hold nothing that is not in the state.
         if (now.root().signs() || now.former().stream().anyMatch(CaCertificate::signs)) {
             file.write(now);
         }
@@ -52,8 +54,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
     private static CertificateAuthority mended(ApplyContext world, CertificateAuthority there, Entries wanted) {
         Duration overlap = AuthoritySpec.overlap(wanted);
         if (due(world, there, wanted)) {
-            world.say("making another certificate authority"
-                    + (overlap.isZero() ? "" : "; the former one stays trusted for a while"));
+            world.say("rotating the certificate authority" + (overlap.isZero() ? "" : "; the previous CA stays trusted during the overlap period"));
             return there.followedBy(made(world, wanted), !overlap.isZero(), world.now(), rotation(wanted));
         }
         CertificateAuthority kept = AuthoritySpec.own(wanted).isPresent() && !there.root().signs()
@@ -99,7 +100,7 @@ public record CreateAuthority(Address address, Entries spec) implements Step {
                     Optional.of(key));
             if (!CaCertificate.fits(key, root.certificate())) {
                 throw new UserError(
-                        "tls: \"ca.key\" is not the key of \"ca.certificate\". Write the two that belong together");
+                        "tls: \"ca.key\" does not match \"ca.certificate\". Use the private key that belongs to the certificate");
             }
             return root;
         } catch (IOException unreadable) {

@@ -10,8 +10,8 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
- * A client that has a certificate gets another one once the engines are done: whoever signed it is trusted by then, so that a client that asks on
- * and on is let in all the while that a former authority is trusted, too.
+ * Orders the renewal of client certificates after all engine updates. The engines then already trust the new CA, so a
+ * client keeps uninterrupted access as long as the previous CA is trusted too.
  */
 public final class EnginesBeforeClients implements OrderRule {
 

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Gives a client a certificate and the authorities to trust. Its key stays where it has one of the right kind: whoever reads the files while they
- * are replaced has a certificate for the key, be it the one or the other.
+ * Issues a client certificate and writes it with the CA bundle. An existing key of the right type is reused, so a
+ * process that reads the files during the update gets a matching certificate and key.
  *
- * @param anew whether its key is made anew, too
+ * @param anew whether to replace the private key too
  */
 record IssueClientCertificate(Address address, Entries spec, boolean anew) implements Step {
 
@@ -30,7 +30,7 @@ record IssueClientCertificate(Address address, Entries spec, boolean anew) imple
 
     @Override
     public String title() {
-        return "Give " + address.name() + " a client certificate";
+        return "Issue a client certificate for " + address.name();
     }
 
     @Override
@@ -64,7 +64,7 @@ record IssueClientCertificate(Address address, Entries spec, boolean anew) imple
                 : issuing.client(signer, address.name(), type, valid);
     }
 
-    /** The certificate whose key is there and can go on. */
+    /** Returns the existing certificate if its private key is present and can be reused. */
     private static Optional<X509Certificate> keyKept(ClientFiles files, KeyType type) {
         try {
             Optional<String> key = files.key();

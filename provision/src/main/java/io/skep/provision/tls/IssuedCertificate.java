@@ -5,15 +5,15 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * A certificate that was made just now.
+ * A newly issued certificate.
  *
- * @param key the private key that was made with it; empty where it is for a key that somebody else keeps
+ * @param key the private key generated with it; empty if it was issued for an existing key
  */
 public record IssuedCertificate(X509Certificate certificate, Optional<PrivateKey> key) {
 
-    /** The private key as text; never shown or logged. */
+    /** Returns the private key in PEM format. It must never be printed or logged. */
     public String keyText() {
-        return key.map(Pem::of).orElseThrow(() -> new IllegalStateException("it was made for a key that was there"));
+        return key.map(Pem::of).orElseThrow(() -> new IllegalStateException("the certificate was issued for an existing key"));
     }
 
     @Override

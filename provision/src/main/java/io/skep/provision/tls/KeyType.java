@@ -13,16 +13,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The kinds of keys that certificates are made for. */
+/** The key types that skep issues certificates for. */
 public enum KeyType {
 
-    /** An elliptic curve, P-256: small and quick, and taken by every engine. */
+    /** ECDSA on curve P-256: small, fast and supported by every engine. */
     EC("ec", "SHA256withECDSA"),
 
-    /** RSA of 3072 bits, for programs that take nothing else. */
+    /** 3072-bit RSA, for programs that support nothing else. */
     RSA("rsa", "SHA256withRSA");
 
-    /** The words in a topology. */
+    /** The valid values of {@code key_type} in a topology. */
     static final List<String> WORDS =
             Arrays.stream(values()).map(each -> each.word).toList();
 
@@ -34,12 +34,12 @@ public enum KeyType {
         this.signature = signature;
     }
 
-    /** The kind a topology's word means; {@link #EC} where nothing is written. */
+    /** Returns the type for a {@code key_type} value, or {@link #EC} if it is not set. */
     public static KeyType of(Optional<String> word) {
         return word.filter(RSA.word::equals).isPresent() ? RSA : EC;
     }
 
-    /** The word in a topology for the kind of a key; that of its algorithm where it is of neither kind. */
+    /** Returns the {@code key_type} value for a key, or the name of its algorithm if the type is not supported. */
     static String wordOf(PublicKey key) {
         return switch (key.getAlgorithm()) {
             case "EC" -> EC.word;
@@ -48,14 +48,14 @@ public enum KeyType {
         };
     }
 
-    /** A new pair. */
+    /** Generates a key pair. */
     KeyPair pair(SecureRandom random) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(name());
             generator.initialize(size(), random);
             return generator.generateKeyPair();
         } catch (NoSuchAlgorithmException | InvalidAlgorithmParameterException missing) {
-            throw new IllegalStateException("this Java has no keys of the kind " + word, missing);
+            throw new IllegalStateException("this Java runtime does not support key type " + word, missing);
         }
     }
 
@@ -66,12 +66,12 @@ public enum KeyType {
         };
     }
 
-    /** How a key of an algorithm signs, as the JDK names it. */
+    /** Returns the JDK's name of the signature algorithm for a key algorithm. */
     static String signature(String algorithm) {
         return algorithm.equals(RSA.name()) ? RSA.signature : algorithm.equals(EC.name()) ? EC.signature : algorithm;
     }
 
-    /** The word in a topology. */
+    /** Returns this type's {@code key_type} value. */
     public String word() {
         return word;
     }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a look says of an authority that is there, named as in its spec. */
+/** Computes the observed values of an existing CA, with the attribute names of its spec. */
 record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, Instant now) {
 
-    /** What is said of one whose former one was trusted for long enough. */
+    /** The status of a CA whose predecessor's overlap period has ended. */
     static final Value.Text SETTLED = Values.text("the former one is trusted no longer");
 
     Entries values() {
@@ -25,7 +25,8 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
         if (!authority.rotated().isEmpty()) {
             values.put(AuthoritySpec.ROTATION, Values.text(authority.rotated()));
         }
-        // These count for what happens next, and are nowhere to be seen.
+        // These attributes affect only future operations and cannot be observed, so they are copied from the
+        // configuration.
         for (String name : List.of(AuthoritySpec.VALID, AuthoritySpec.OVERLAP, AuthoritySpec.SERVERS)) {
             if (!(asked.get(name) instanceof Nothing)) {
                 values.put(name, asked.get(name));
@@ -37,7 +38,10 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
         return new Entries(values);
     }
 
-    /** What is to be done about it. An authority of the user's own is never made anew for its age: that is for its owner. */
+    /**
+     * Returns the certificate's status. A user-supplied CA is never rotated because of its age; that is up to its
+     * owner.
+     */
     private String certificate(Entries asked) {
         Optional<String> age = AuthoritySpec.own(asked).isPresent()
                 ? Optional.empty()
@@ -46,7 +50,10 @@ record ObservedAuthority(CertificateAuthority authority, RefreshTarget target, I
                 () -> authority.settled(AuthoritySpec.overlap(asked), now) ? SETTLED.text() : CertificateCheck.VALID);
     }
 
-    /** A key that signs for the certificate is the key, however it is written. */
+    /**
+     * Returns the observed {@code ca} block. Any key that can sign for the certificate counts as the configured key,
+     * however it is encoded.
+     */
     private Entries own(Entries asked) {
         String wanted = Values.textOf(asked, AuthoritySpec.CERTIFICATE).orElse("");
         boolean same = authority.root().is(wanted);

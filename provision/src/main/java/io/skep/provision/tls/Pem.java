@@ -18,33 +18,36 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** Certificates and keys as text: RFC 7468, and for keys that are read also the older forms of PKCS #1 and SEC 1. */
+/**
+ * Encodes and decodes certificates and keys in PEM format (RFC 7468). Also reads keys in the older PKCS #1 and SEC 1
+ * formats.
+ */
 public final class Pem {
 
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(64, new byte[] {'\n'});
 
     private Pem() {}
 
-    /** A certificate as text. */
+    /** Encodes a certificate. */
     public static String of(X509Certificate certificate) {
         try {
             return block("CERTIFICATE", certificate.getEncoded());
         } catch (CertificateEncodingException broken) {
-            throw new IllegalStateException("a certificate that was read cannot be written", broken);
+            throw new IllegalStateException("cannot encode a parsed certificate", broken);
         }
     }
 
-    /** Several certificates one after the other: a bundle. */
+    /** Encodes several certificates as a bundle. */
     public static String of(Collection<X509Certificate> certificates) {
         return certificates.stream().map(Pem::of).collect(Collectors.joining());
     }
 
-    /** A private key as text, PKCS #8; never shown or logged. */
+    /** Encodes a private key as PKCS #8. The result must never be printed or logged. */
     static String of(PrivateKey key) {
         return block("PRIVATE KEY", key.getEncoded());
     }
 
-    /** The certificates of a text, in order; what is between them is passed over. */
+    /** Parses the certificates in the text, in order, and ignores any text between them. */
     public static List<X509Certificate> certificates(String text) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         return factory.generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8))).stream()
@@ -52,7 +55,7 @@ public final class Pem {
                 .toList();
     }
 
-    /** The private key of a text; fails with a message that holds nothing of it. */
+    /** Parses the private key in the text. Error messages never include any of the text. */
     static PrivateKey key(String text) throws IOException {
         try (PEMParser parser = new PEMParser(new StringReader(text))) {
             JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
@@ -64,9 +67,9 @@ public final class Pem {
                 }
             }
         } catch (IOException | RuntimeException unreadable) {
-            throw new IOException("it is no private key in PEM that can be read without a passphrase");
+            throw new IOException("it is not a valid unencrypted private key in PEM format");
         }
-        throw new IOException("there is no private key without a passphrase in it");
+        throw new IOException("it contains no private key without a passphrase");
     }
 
     private static String block(String label, byte[] content) {

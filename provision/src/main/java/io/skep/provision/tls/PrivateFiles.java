@@ -11,12 +11,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Files on the machine that runs skep that nobody else may read: mode 0600, in folders of mode 0700, replaced as a whole. */
+/**
+ * Reads and writes local files that only their owner may read: mode 0600, in directories of mode 0700. Files are
+ * replaced atomically.
+ */
 public final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** The content of a file; empty where there is none. */
+    /** Returns the content of a file, or empty if it does not exist. */
     public static Optional<String> read(Path file) {
         try {
             return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
@@ -25,13 +28,16 @@ public final class PrivateFiles {
         }
     }
 
-    /** Writes a file, unless it says that already. Whoever reads it meanwhile gets the old one or the new one; who writes waits for another. */
+    /**
+     * Writes a file unless it already has this content. A concurrent reader sees either the old or the new content, and
+     * writers in this process are serialized.
+     */
     public static synchronized void write(Path file, String content) {
         try {
             if (read(file).filter(content::equals).isPresent()) {
                 return;
             }
-            folder(Objects.requireNonNull(file.getParent(), "a file in a folder"));
+            folder(Objects.requireNonNull(file.getParent(), "the file must have a parent directory"));
             GeneratedKeys.keepOutOfGit(file);
             Path half = file.resolveSibling(file.getFileName() + ".new");
             Files.deleteIfExists(half);
@@ -43,7 +49,7 @@ public final class PrivateFiles {
         }
     }
 
-    /** Removes files, and then each folder in which nothing is left. */
+    /** Removes the named files, and then the directory if it is empty. */
     public static synchronized void remove(Path folder, String... names) {
         try {
             for (String name : names) {
@@ -59,7 +65,7 @@ public final class PrivateFiles {
                 Files.delete(folder);
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove what is in " + folder, failed);
+            throw new UncheckedIOException("cannot remove the files in " + folder, failed);
         }
     }
 

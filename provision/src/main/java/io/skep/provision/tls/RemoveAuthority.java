@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes an authority's keys: nothing that it signed counts any more on the hosts that are left. */
+/** Removes the CA's private keys. The remaining hosts no longer accept the certificates that it signed. */
 record RemoveAuthority(Address address) implements Step {
 
     @Override

@@ -5,7 +5,7 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes a client's files from the machine that runs skep. Its certificate stays valid wherever it was copied to. */
+/** Removes a client's files from the machine that runs skep. Copies of its certificate remain valid. */
 record RemoveClient(Address address) implements Step {
 
     @Override

@@ -15,34 +15,35 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * The certificate of one engine, as its spec asks for it.
+ * Checks and issues the server certificate of one engine according to its spec.
  *
- * @param tls the block {@code tls} of the engine's spec
- * @param names by which the engine may be asked
+ * @param tls the {@code tls} block of the engine's spec
+ * @param names the host names and IP addresses that clients may connect to
  */
 public record ServerCertificate(Entries tls, SortedSet<String> names) {
 
-    /** What counts as in order. */
+    /** The status of a certificate that meets all requirements. */
     public static final String VALID = CertificateCheck.VALID;
 
-    /** What is said of one that is in order itself, on an engine that trusts other authorities. */
+    /** The status of a valid certificate whose engine trusts a different set of CAs. */
     static final String TRUSTS_OTHERS = "trusts other clients";
 
     private static final Duration USUAL_VALID = Duration.ofDays(365);
 
     /**
-     * How a certificate stands, for people; {@link #VALID} where all is in order.
+     * Returns the certificate's status: {@link #VALID} or a description of its problem.
      *
-     * @param certificate in PEM; empty where there is none
+     * @param certificate the certificate in PEM format; empty if there is none
      */
     public String judged(CertificateAuthority authority, String certificate, Instant now) {
         return new CertificateCheck(authority.trusted(), type().word(), names, peer()).judged(certificate, now);
     }
 
     /**
-     * The same for a host: of no authority at all where this topology has none yet.
+     * Returns the status of the certificate and CA bundle on a host. If the topology has no CA yet, any certificate
+     * counts as issued by another CA.
      *
-     * @param bundle the authorities the engine trusts, in PEM
+     * @param bundle the CA certificates that the engine trusts, in PEM format
      */
     public String judged(ReadContext window, String certificate, String bundle) {
         Optional<CertificateAuthority> authority = CertificateAuthority.of(window);
@@ -61,19 +62,19 @@ public record ServerCertificate(Entries tls, SortedSet<String> names) {
         }
     }
 
-    /** The authority that is there when a step asks for it; fails with UserError where there is none. */
+    /** Returns the CA during apply, or throws a {@code UserError} if there is none. */
     public static CertificateAuthority authority(ApplyContext world) {
         return SigningAuthority.authority(world);
     }
 
-    /** A new one with a new key; fails with UserError where the authority's key is not on this machine. */
+    /** Issues a certificate with a new key, or throws a {@code UserError} if the CA's key is not on this machine. */
     public IssuedCertificate issued(ApplyContext world, String name) {
         CaCertificate signer = SigningAuthority.authority(world).serverSigner(world.now()).orElseThrow(() -> SigningAuthority.elsewhere(world));
         Duration valid = AuthoritySpec.duration(tls, AuthoritySpec.VALID, USUAL_VALID);
         return new CertificateIssuer(new SecureRandom(), world.now()).server(signer, name, names, type(), valid, peer());
     }
 
-    /** When a certificate ends; empty where the text is none. */
+    /** Returns when a certificate expires, or empty if the text is not a certificate. */
     public static Optional<Instant> end(String certificate) {
         try {
             List<X509Certificate> all = Pem.certificates(certificate);

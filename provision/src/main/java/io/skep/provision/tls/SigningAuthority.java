@@ -3,24 +3,23 @@ package io.skep.provision.tls;
 import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.failure.UserError;
 
-/** The authority while a step needs it to sign. */
+/** Loads the CA for a step that needs to sign, and fails with a helpful message if the CA or its key is missing. */
 final class SigningAuthority {
 
-    /** What to do where the keys are on another machine, for people. */
+    /** The advice to show when the CA's key is on another machine. */
     static final String ELSEWHERE =
-            "Copy the folder .skep/tls from the machine that made it, encrypt the state there (skep state rekey), or write another value of rotate { ca } in"
-                    + " the block tls, which makes a new authority";
+            "Copy the .skep/tls directory from the machine that created the CA, encrypt the state on that machine" + " (`skep state rekey`), or change rotate { ca } in the tls block to create a new CA";
 
     private SigningAuthority() {}
 
-    /** The authority; fails where there is none. */
+    /** Returns the CA, or throws if there is none. */
     static CertificateAuthority authority(ApplyContext world) {
         return CertificateAuthority.of(world)
                 .orElseThrow(
-                        () -> new UserError("there is no certificate authority yet. Run skep plan and apply again"));
+                        () -> new UserError("there is no certificate authority yet. Run `skep plan` and apply again"));
     }
 
-    /** Who signs for clients; fails where its key is not on this machine. */
+    /** Returns the CA certificate that signs client certificates, or throws if its key is not on this machine. */
     static CaCertificate root(ApplyContext world) {
         CaCertificate root = authority(world).root();
         if (!root.signs()) {
@@ -30,7 +29,6 @@ final class SigningAuthority {
     }
 
     static UserError elsewhere(ApplyContext world) {
-        return new UserError("the private key of the certificate authority is not in "
-                + new AuthorityFile(world.ownFolder()).path() + ", so nothing can be signed here. " + ELSEWHERE);
+        return new UserError("the private key of the certificate authority is not in " + new AuthorityFile(world.ownFolder()).path() + ", so this machine cannot sign certificates. " + ELSEWHERE);
     }
 }

@@ -14,7 +14,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What is to be signed can be signed: where the authority's key is on another machine the plan is refused before anything is touched. */
+/**
+ * Rejects a plan that must sign certificates if the CA's private key is not on this machine, before anything is
+ * changed.
+ */
 public final class SigningKeyRule implements OrderRule {
 
     private static final String TLS = "tls";
@@ -37,12 +40,8 @@ public final class SigningKeyRule implements OrderRule {
         return unsigned.isEmpty()
                 ? List.of()
                 : List.of(Diagnostic.error(
-                                "The authority's key is not here",
-                                "A certificate is to be signed for "
-                                        + unsigned.stream()
-                                                .map(Address::toString)
-                                                .collect(Collectors.joining(", "))
-                                        + ", and the private key of the certificate authority is not on this machine.")
+                                "Missing CA private key",
+                                "The plan must sign a certificate for " + unsigned.stream().map(Address::toString).collect(Collectors.joining(", ")) + ", but the private key of the certificate authority is not on this machine.")
                         .withHint(SigningAuthority.ELSEWHERE + "."));
     }
 
@@ -68,7 +67,7 @@ public final class SigningKeyRule implements OrderRule {
         };
     }
 
-    /** Where only the trusted authorities are others nothing is signed. */
+    /** Returns whether a difference requires a new certificate. A change to the CA bundle alone does not. */
     private static boolean signed(Difference difference) {
         return !difference.before().equals(Values.text(ServerCertificate.TRUSTS_OTHERS))
                 && !difference.before().equals(Values.text(ClientType.TRUSTS_OTHERS));

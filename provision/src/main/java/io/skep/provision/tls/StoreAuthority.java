@@ -10,18 +10,18 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * An authority outside of any topology, as Docker Machine's store keeps one for all machines of a user: two texts in PEM.
+ * A CA that belongs to no topology, like the one that Docker Machine's store keeps for all of a user's machines.
  *
- * @param certificate in PEM
- * @param key in PEM; never shown or logged
+ * @param certificate the CA certificate in PEM format
+ * @param key the private key in PEM format, which must never be printed or logged
  */
 public record StoreAuthority(String certificate, String key) {
 
     /**
-     * What somebody shows who they are with.
+     * A certificate and its private key.
      *
-     * @param certificate in PEM
-     * @param key in PEM; never shown or logged
+     * @param certificate the certificate in PEM format
+     * @param key the private key in PEM format, which must never be printed or logged
      */
     public record Pair(String certificate, String key) {
         @Override
@@ -30,19 +30,23 @@ public record StoreAuthority(String certificate, String key) {
         }
     }
 
-    /** A new one. */
+    /** Creates a new CA. */
     public static StoreAuthority made(String name, Duration valid, Instant now) {
         CaCertificate root = new CertificateIssuer(new SecureRandom(), now).authority(name, KeyType.EC, valid);
         return new StoreAuthority(
                 Pem.of(root.certificate()), root.key().map(Pem::of).orElseThrow());
     }
 
-    /** Makes a client's key and certificate. Fails with IOException where the texts are no authority. */
+    /**
+     * Issues a client certificate with a new key.
+     *
+     * @throws IOException if the CA's certificate or key cannot be parsed
+     */
     public Pair client(String name, Duration valid, Instant now) throws IOException {
         return pair(new CertificateIssuer(new SecureRandom(), now).client(root(), name, KeyType.EC, valid));
     }
 
-    /** Makes a key and certificate for a server that is asked by one name or address. */
+    /** Issues a server certificate with a new key, for one host name or IP address. */
     public Pair server(String name, Duration valid, Instant now) throws IOException {
         return pair(new CertificateIssuer(new SecureRandom(), now)
                 .server(root(), name, SubjectAltNames.of(List.of(name)), KeyType.EC, valid, false));
@@ -56,16 +60,16 @@ public record StoreAuthority(String certificate, String key) {
         try {
             return new CaCertificate(Pem.certificates(certificate).getFirst(), Optional.of(Pem.key(key)));
         } catch (CertificateException | NoSuchElementException broken) {
-            throw new IOException("it is no certificate in PEM", broken);
+            throw new IOException("it is not a certificate in PEM format", broken);
         }
     }
 
-    /** Why its certificate does not count now, or soon will not, for people; empty where it does. */
+    /** Returns why the CA certificate is invalid or due for renewal, or empty if it is neither. */
     public Optional<String> trouble(Instant now) throws IOException {
         try {
             return Validity.trouble(Pem.certificates(certificate).getFirst(), now);
         } catch (CertificateException | NoSuchElementException broken) {
-            throw new IOException("it is no certificate in PEM", broken);
+            throw new IOException("it is not a certificate in PEM format", broken);
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The names of a server in its certificate: host names and IP addresses, each written in one way. */
+/** Normalizes and validates the subject alternative names of a server certificate: host names and IP addresses. */
 public final class SubjectAltNames {
 
     private static final int HOST_NAME = 2;
@@ -17,14 +17,14 @@ public final class SubjectAltNames {
 
     private SubjectAltNames() {}
 
-    /** The same names, each once and in the way certificates are read; what is empty is left out. */
+    /** Returns the names in canonical form, without duplicates and blanks. */
     public static SortedSet<String> of(Collection<String> written) {
         TreeSet<String> names = new TreeSet<>();
         written.stream().filter(each -> !each.isBlank()).map(SubjectAltNames::plain).forEach(names::add);
         return names;
     }
 
-    /** Whether a name is an IP address. */
+    /** Returns whether a name is an IP address. */
     public static boolean isAddress(String name) {
         try {
             InetAddress.ofLiteral(name);
@@ -34,13 +34,15 @@ public final class SubjectAltNames {
         }
     }
 
-    /** Whether a name can stand in a certificate: an IP address, or a host name, which may begin with {@code *.}. */
+    /**
+     * Returns whether a name is allowed in a certificate: an IP address, or a host name that may start with {@code *.}.
+     */
     public static boolean fits(String name) {
         return isAddress(name)
                 || name.matches("(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_-]*[A-Za-z0-9_])?(\\.[A-Za-z0-9_-]+)*\\.?");
     }
 
-    /** Those a certificate has. */
+    /** Returns the names in a certificate, in canonical form. */
     static SortedSet<String> in(X509Certificate certificate) {
         TreeSet<String> names = new TreeSet<>();
         try {

@@ -24,14 +24,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The block {@code tls { ... }}, without a name: the authority of all certificates, and the clients that get one. */
+/** The unlabeled {@code tls { ... }} block, which declares the topology's CA and its client certificates. */
 public final class TlsBlock implements BlockType {
 
     static final String CLIENTS = "clients";
     static final String CLIENTS_VALID = "clients_valid";
     static final String ROTATE = "rotate";
 
-    /** Who gets a certificate where the topology names nobody. */
+    /** The client that gets a certificate if the topology does not set {@code clients}. */
     static final String USUAL_CLIENT = "admin";
 
     private static final Schema CA = Schema.of(
@@ -102,14 +102,16 @@ public final class TlsBlock implements BlockType {
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}"))
                 .forEach(name -> item.problems()
                         .error(
-                                "Wrong client",
-                                "\"" + name + "\" cannot be a client's name: letters, digits, dots, _ and -.",
+                                "Invalid client name",
+                                "\"" + name + "\" is not a valid client name. Use only letters, digits, dots, _ and -.",
                                 item.written().getOrDefault(CLIENTS, item.place())));
         ownAuthority(item);
         return resources(item.body(), item.needs(), item.place().toString());
     }
 
-    /** What a topology asks for whose engines have certificates, but which says nothing of the authority. */
+    /**
+     * Returns the default resources for a topology whose engines use TLS but which has no top-level {@code tls} block.
+     */
     public static List<Resource> implied() {
         return resources(Entries.NONE, new TreeSet<>(), "");
     }
@@ -127,7 +129,7 @@ public final class TlsBlock implements BlockType {
         return resources;
     }
 
-    /** The value for which every engine's certificate is to be made anew. */
+    /** Returns the value of {@code rotate.servers}. Changing it replaces every engine's certificate. */
     public static Optional<String> serversRotation(SortedMap<Address, Resource> resources) {
         return Optional.ofNullable(resources.get(CertificateAuthority.ADDRESS))
                 .flatMap(authority -> Values.textOf(authority.spec(), AuthoritySpec.SERVERS));
@@ -145,7 +147,7 @@ public final class TlsBlock implements BlockType {
         return new Entries(spec);
     }
 
-    /** The value for which something is to be made anew. */
+    /** Returns an attribute of the {@code rotate} block, if it is set. */
     static Optional<String> rotation(Entries body, String what) {
         return Values.textOf(Values.entriesOf(body, ROTATE), what);
     }
@@ -159,23 +161,22 @@ public final class TlsBlock implements BlockType {
         if (ca.get(AuthoritySpec.KEY) instanceof Value.Text) {
             item.problems()
                     .error(
-                            "Wrong authority",
-                            "\"" + key + "\" must be sensitive: the value of a variable with sensitive = true, or"
-                                    + " sensitive(file(\"ca-key.pem\")).",
+                            "Invalid certificate authority",
+                            "\"" + key + "\" must be sensitive. Use a variable with sensitive = true, or" + " sensitive(file(\"ca-key.pem\")).",
                             item.written().getOrDefault(key, item.place()));
         }
         if (written.containsKey("rotate.ca")) {
             item.problems()
                     .error(
-                            "Wrong authority",
-                            "An authority of your own is rotated by writing another one, not by \"rotate.ca\".",
+                            "Invalid certificate authority",
+                            "\"rotate.ca\" cannot rotate a CA that you supply. Replace the certificate and key in the ca block instead.",
                             item.written().getOrDefault("rotate.ca", item.place()));
         }
         Values.textOf(ca, AuthoritySpec.CERTIFICATE)
                 .flatMap(TlsBlock::trouble)
                 .ifPresent(trouble -> item.problems()
                         .error(
-                                "Wrong authority",
+                                "Invalid certificate authority",
                                 "\"ca.certificate\" " + trouble,
                                 item.written().getOrDefault("ca.certificate", item.place())));
     }
@@ -184,18 +185,18 @@ public final class TlsBlock implements BlockType {
         try {
             List<X509Certificate> all = Pem.certificates(pem);
             if (all.size() != 1) {
-                return Optional.of("must hold one certificate; it holds " + all.size() + ".");
+                return Optional.of("must contain exactly one certificate, but contains " + all.size() + ".");
             }
             String type = KeyType.wordOf(all.getFirst().getPublicKey());
             if (!KeyType.WORDS.contains(type)) {
                 return Optional.of(
-                        "has a key of the kind " + type + "; it must be " + String.join(" or ", KeyType.WORDS) + ".");
+                        "has a key of type " + type + ". The type must be " + String.join(" or ", KeyType.WORDS) + ".");
             }
             return all.getFirst().getBasicConstraints() >= 0
                     ? Optional.empty()
-                    : Optional.of("is not a certificate authority's (CA:TRUE).");
+                    : Optional.of("is not a CA certificate (CA:TRUE).");
         } catch (CertificateException broken) {
-            return Optional.of("is no certificate in PEM.");
+            return Optional.of("is not a certificate in PEM format.");
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** An engine takes another certificate when it starts: which engines restart for it, and their containers with them, is said. */
+/** Warns that engines and their containers will restart, because an engine loads a new certificate only at startup. */
 public final class TlsRestartWarning implements OrderRule {
 
     private static final String KEEPS = "live-restore";
@@ -33,13 +33,11 @@ public final class TlsRestartWarning implements OrderRule {
                 ? List.of()
                 : List.of(new Diagnostic(
                         Severity.WARNING,
-                        "Engines restart for their certificates",
-                        "The containers of "
-                                + engines.stream().map(Address::label).collect(Collectors.joining(", "))
-                                + " start again with it. Clients wait meanwhile.",
+                        "Engines will restart to load their certificates",
+                        "The containers on " + engines.stream().map(Address::label).collect(Collectors.joining(", ")) + " will restart with the engine. Clients must wait until it is back.",
                         null,
                         List.of(),
-                        "Containers of an engine outside a swarm go on with options = { \"" + KEEPS + "\" = true }."));
+                        "To keep containers running on an engine outside a swarm, set options = { \"" + KEEPS + "\" = true }."));
     }
 
     private static boolean restarts(Change change) {

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/** How long a certificate is valid, and when it is time for another one. */
+/** Determines when a certificate expires and when it is due for renewal. */
 public final class Validity {
 
     private static final Duration AHEAD = Duration.ofDays(30);
@@ -14,19 +14,25 @@ public final class Validity {
 
     private Validity() {}
 
-    /** When it ends. */
+    /** Returns when the certificate expires. */
     public static Instant end(X509Certificate certificate) {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** From when on it is to be renewed: thirty days before it ends, or the last third where it is valid for less than ninety. */
+    /**
+     * Returns when renewal is due: 30 days before expiry, or at the last third of the lifetime if that is shorter than
+     * 90 days.
+     */
     static Instant renewal(X509Certificate certificate) {
         Duration whole = Duration.between(certificate.getNotBefore().toInstant(), end(certificate));
         Duration third = whole.dividedBy(PARTS);
         return end(certificate).minus(third.compareTo(AHEAD) < 0 ? third : AHEAD);
     }
 
-    /** Why another one is needed, for people; empty where it is not yet. */
+    /**
+     * Returns why the certificate must be renewed, or empty if renewal is not due. Plans store this text and other code
+     * matches on it.
+     */
     public static Optional<String> trouble(X509Certificate certificate, Instant now) {
         if (!now.isBefore(end(certificate))) {
             return Optional.of("expired on " + day(end(certificate)));
@@ -37,7 +43,7 @@ public final class Validity {
         return now.isBefore(renewal(certificate)) ? Optional.empty() : Optional.of("ends on " + day(end(certificate)));
     }
 
-    /** A day as people read it. */
+    /** Formats an instant as an ISO date in UTC. */
     static String day(Instant moment) {
         return moment.atOffset(ZoneOffset.UTC).toLocalDate().toString();
     }

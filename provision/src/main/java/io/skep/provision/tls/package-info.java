@@ -1,6 +1,7 @@
 /**
- * The certificates of a topology: its authority, the servers' and the clients'. What makes and judges them is pure; steps bring them to the
- * machine that runs skep, and the engine's own steps to the hosts.
+ * Manages a topology's TLS certificates: the CA, server certificates and client certificates. Issuing and checking
+ * perform no I/O. The steps in this package write files on the machine that runs skep; the engine's steps install
+ * certificates on the hosts.
  */
 @NullMarked
 package io.skep.provision.tls;

@@ -24,12 +24,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is offered to a server, read off the wire: the first packet of a connection, SSH_MSG_KEXINIT (RFC 4253, section 7.1). */
+/** Checks the algorithms that the client offers in its first packet, SSH_MSG_KEXINIT (RFC 4253, section 7.1). */
 @Timeout(60)
 class AlgorithmsTest {
 
     @Test
-    void nothing_weak_is_offered_and_strict_key_exchange_is() throws Exception {
+    void offers_strict_key_exchange_and_no_weak_algorithms() throws Exception {
         List<List<String>> offered = offered(false);
 
         assertThat(offered.getFirst()).contains("curve25519-sha256", "kex-strict-c-v00@openssh.com");
@@ -40,7 +40,7 @@ class AlgorithmsTest {
     }
 
     @Test
-    void what_is_weak_comes_last_where_it_is_allowed() throws Exception {
+    void offers_weak_algorithms_last_when_legacy_algorithms_are_allowed() throws Exception {
         List<List<String>> offered = offered(true);
 
         assertThat(offered.getFirst())
@@ -51,7 +51,10 @@ class AlgorithmsTest {
         assertThat(offered.get(4)).containsSubsequence("hmac-sha2-256", "hmac-sha1");
     }
 
-    /** The lists of names in the client's first packet: key exchange, host keys, ciphers, ciphers, MACs, MACs ... */
+    /**
+     * Returns the name lists of the client's first packet: key exchange, host keys, then ciphers, MACs and compression
+     * for each direction.
+     */
     private static List<List<String>> offered(boolean legacy) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 SshConnections connections = new SshConnections(Optional.empty())) {
@@ -76,11 +79,11 @@ class AlgorithmsTest {
             socket.getOutputStream().write("SSH-2.0-test\r\n".getBytes(StandardCharsets.US_ASCII));
             DataInputStream in = new DataInputStream(socket.getInputStream());
             while (in.readByte() != '\n') {
-                // The client's own version line.
+                // Skip the client's version line.
             }
             byte[] packet = in.readNBytes(in.readInt());
             ByteBuffer lists = ByteBuffer.wrap(packet);
-            lists.position(1 + 1 + 16); // length of the padding, the message's number, the cookie
+            lists.position(1 + 1 + 16); // padding length, message number, cookie
             List<List<String>> names = new ArrayList<>();
             for (int list = 0; list < 8; list++) {
                 byte[] text = new byte[lists.getInt()];

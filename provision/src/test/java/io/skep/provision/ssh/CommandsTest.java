@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands, files and streams over a real SSH server, as root and as a user with sudo. */
+/** Tests commands, files and streams against a real SSH server, as root and as a user with sudo. */
 @Tag("slow")
 @Tag("hosts")
 @Timeout(120)
@@ -70,7 +70,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_failed_command_is_an_output_and_a_changing_one_is_refused_while_looking() throws Exception {
+    void returns_a_failure_as_a_result_and_rejects_a_mutating_command_as_a_read() throws Exception {
         Connection connection = connect("root");
 
         CommandResult output = connection.run(Command.changing("sh", "-c", "echo out; echo err >&2; exit 3"));
@@ -83,7 +83,7 @@ class CommandsTest {
     }
 
     @Test
-    void input_goes_in_and_a_command_that_reads_none_of_it_does_no_harm() throws Exception {
+    void sends_input_and_tolerates_a_command_that_ignores_it() throws Exception {
         Connection connection = connect("admin");
         byte[] much = new byte[3_000_000];
 
@@ -93,9 +93,9 @@ class CommandsTest {
     }
 
     @Test
-    void a_command_that_reads_late_still_reads_all() throws Exception {
+    void delivers_all_input_to_a_command_that_reads_late() throws Exception {
         Connection connection = connect("root");
-        int atOnce = 2 * 1024 * 1024; // what OpenSSH takes before the command reads
+        int atOnce = 2 * 1024 * 1024; // how much OpenSSH buffers before the command reads
 
         assertThat(connection
                         .run(Command.changing("sh", "-c", "sleep 0.5; wc -c").fed(new byte[atOnce + 1000]))
@@ -105,7 +105,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_command_that_takes_too_long_is_given_up() throws Exception {
+    void times_out_a_slow_command() throws Exception {
         Connection connection = connect("root");
 
         assertThatThrownBy(
@@ -138,7 +138,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"root", "admin"})
-    void files_go_up_and_come_down_with_owner_and_mode(String user) throws Exception {
+    void uploads_and_downloads_files_with_owner_and_mode(String user) throws Exception {
         Connection connection = connect(user);
         String path = "/etc/skep test/" + user + "/it's.conf";
         byte[] content = "a\u00e4\0b\n".getBytes(StandardCharsets.UTF_8);
@@ -158,7 +158,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_large_file_arrives_whole() throws Exception {
+    void transfers_a_large_file_intact() throws Exception {
         Path large = folder.resolve("large");
         byte[] content = new byte[60_000_000];
         new Random(1).nextBytes(content);
@@ -175,7 +175,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_lost_connection_is_opened_again_for_a_reading_command_but_a_change_is_not_repeated() throws Exception {
+    void retries_a_read_but_not_a_mutation_after_a_lost_connection() throws Exception {
         Connection connection = connect("root");
         connection.look(Command.reading("true"));
         String cut =
@@ -199,7 +199,7 @@ class CommandsTest {
     }
 
     @Test
-    void a_user_whose_sudo_wants_a_password_is_told_what_to_do() throws Exception {
+    void explains_what_to_do_when_sudo_requires_a_password() throws Exception {
         host.inside("useradd -m guest; mkdir -m 700 /home/guest/.ssh; cp /root/.ssh/authorized_keys /home/guest/.ssh/;"
                 + " chown -R guest: /home/guest");
         Connection connection = connect("guest");
@@ -227,7 +227,7 @@ class CommandsTest {
         assertThat(connection.look(Command.reading("echo", "still")).out()).isEqualTo("still\n");
         assertThatThrownBy(() -> connection.dial("/run/none.sock"))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("there is no socket /run/none.sock on commands");
+                .hasMessageContaining("socket /run/none.sock does not exist on commands");
     }
 
     private static Connection connect(String user) throws RemoteException, InterruptedException {

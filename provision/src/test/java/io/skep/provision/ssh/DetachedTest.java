@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that outlive whoever started them, on a real host. */
+/** Tests commands that outlive the client that started them, on a real host. */
 @Tag("slow")
 @Tag("hosts")
 @Timeout(120)
@@ -57,7 +57,7 @@ class DetachedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"root", "admin"})
-    void lines_come_while_it_runs_and_the_result_is_kept(String user) throws Exception {
+    void streams_lines_while_running_and_stores_the_result(String user) throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
         Command command = script("echo one; sleep 1; echo two >&2; printf three; date +%N");
 
@@ -70,7 +70,7 @@ class DetachedTest {
     }
 
     @Test
-    void one_that_failed_and_whose_result_was_told_runs_again_when_asked_again() throws Exception {
+    void reruns_a_command_whose_failure_was_reported() throws Exception {
         Command command = script("[ -e /var/tmp/mended ] && exit 0; touch /var/tmp/mended; printf broken; exit 7");
 
         CommandResult first = connect("root").runDetached("failed", command, line -> {});
@@ -81,7 +81,7 @@ class DetachedTest {
     }
 
     @Test
-    void it_survives_a_killed_client_and_is_attached_to_again() throws Exception {
+    void survives_a_killed_client_and_allows_reattaching() throws Exception {
         String script = "echo run >> /var/tmp/runs; for i in 1 2 3 4 5 6 7 8; do echo $i; sleep 0.5; done";
         Process client = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
@@ -107,7 +107,7 @@ class DetachedTest {
     }
 
     @Test
-    void many_starters_of_one_id_run_it_once() throws Exception {
+    void concurrent_starts_with_one_id_run_the_command_once() throws Exception {
         Command command = script("echo run >> /var/tmp/once; sleep 0.5; echo done");
         List<Future<CommandResult>> outputs = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -123,7 +123,7 @@ class DetachedTest {
     }
 
     @Test
-    void a_connection_cut_while_following_loses_no_line() throws Exception {
+    void loses_no_output_when_the_connection_drops() throws Exception {
         List<String> lines = new CopyOnWriteArrayList<>();
         String cut = "for i in 1 2 3 4 5 6; do echo $i; [ $i = 3 ] && pkill -9 -f 'sshd: roo[t]@'; sleep 0.4; done";
 
@@ -134,7 +134,7 @@ class DetachedTest {
     }
 
     @Test
-    void one_that_died_without_a_result_is_told_and_may_then_run_again() throws Exception {
+    void reports_a_command_that_died_and_allows_a_rerun() throws Exception {
         Command command =
                 script("[ -e /var/tmp/died ] && exit 0; touch /var/tmp/died; kill -9 $(ps -o ppid= -p $PPID) $PPID $$");
 
@@ -142,13 +142,13 @@ class DetachedTest {
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         broken -> assertThat(broken.retryable()).isTrue())
-                .hasMessageContaining("broken off on detached");
+                .hasMessageContaining("on detached was interrupted");
         assertThat(connect("root").runDetached("died", command, line -> {}).ok())
                 .isTrue();
     }
 
     @Test
-    void without_systemd_it_runs_in_a_session_of_its_own() throws Exception {
+    void runs_in_its_own_session_without_systemd() throws Exception {
         String start = new DetachedScripts("no-systemd")
                 .start(script("echo alone; ps -o sid= -p $PPID"))
                 .replace("/run/systemd/system", "/none");

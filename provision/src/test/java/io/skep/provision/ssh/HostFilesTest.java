@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files over SFTP, against a server within this test. */
+/** Tests SFTP file access against an in-process server. */
 @Timeout(60)
 class HostFilesTest {
 
@@ -45,7 +45,7 @@ class HostFilesTest {
     }
 
     @Test
-    void what_is_written_is_read_again_with_its_permissions() throws IOException {
+    void reads_back_written_content_and_permissions() throws IOException {
         byte[] content = new byte[3_000_001];
         new Random(7).nextBytes(content);
         String path = folder.resolve("a file").toString();
@@ -66,7 +66,7 @@ class HostFilesTest {
     }
 
     @Test
-    void folders_list_what_is_in_them_by_name_and_links_are_followed() throws IOException {
+    void lists_a_directory_by_name_and_follows_links() throws IOException {
         Path inner = folder.resolve("inner");
         files.make(inner.toString(), 0750);
         Files.writeString(inner.resolve("b"), "bb");
@@ -80,13 +80,13 @@ class HostFilesTest {
     }
 
     @Test
-    void what_is_not_there_is_empty_to_look_at_and_an_error_to_read() throws IOException {
+    void stat_of_a_missing_file_is_empty_and_read_fails() throws IOException {
         assertThat(files.at(folder.resolve("none").toString())).isEmpty();
         assertThatThrownBy(() -> files.read(folder.resolve("none").toString())).isInstanceOf(IOException.class);
     }
 
     @Test
-    void the_connection_is_the_one_that_commands_have() throws Exception {
+    void shares_the_connection_with_commands() throws Exception {
         assertThat(connections
                         .connect("alpha", server.endpoint(), Duration.ZERO)
                         .look(Command.reading("echo", "here"))

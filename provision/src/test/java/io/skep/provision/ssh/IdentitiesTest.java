@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which keys are offered, how often, and what a refusal says. */
+/** Tests which keys are offered, how often, and how a rejection is reported. */
 @Timeout(60)
 class IdentitiesTest {
 
@@ -110,7 +110,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void a_host_that_refuses_the_login_is_not_asked_again_and_again() throws Exception {
+    void limits_retries_after_a_rejected_login() throws Exception {
         Endpoint endpoint = with(Fallback.NONE, key("other"));
 
         for (int attempt = 0; attempt < 6; attempt++) {
@@ -141,7 +141,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void advice_on_a_host_key_can_be_followed() throws Exception {
+    void gives_actionable_advice_for_a_host_key_error() throws Exception {
         HostTrust wrong = new HostTrust.PublicKey(Files.readString(Path.of(key("other") + ".pub")));
         String fingerprint =
                 Local.run("ssh-keygen", "-lf", server.hostKey().toString()).split(" ", -1)[1];
@@ -181,7 +181,7 @@ class IdentitiesTest {
         Path socket = home.resolve("agent");
         Process agent = new ProcessBuilder("ssh-agent", "-D", "-s", "-a", socket.toString()).start();
         agents.add(agent);
-        // It prints its address once it listens.
+        // The agent prints its address once it is listening.
         assertThat(agent.getInputStream().read()).isPositive();
         for (Path key : keys) {
             Local.run("env", "SSH_AUTH_SOCK=" + socket, "ssh-add", "-q", key.toString());

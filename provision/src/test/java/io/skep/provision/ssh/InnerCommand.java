@@ -8,8 +8,8 @@ import java.util.List;
 import org.apache.sshd.server.command.AbstractCommandSupport;
 
 /**
- * A program that the {@link InnerServer} runs as OpenSSH would: all that it printed arrives before its status, also where it ended without
- * reading its input. MINA's own shell drops what was printed then.
+ * Runs a program for {@link InnerServer} as OpenSSH would: all output arrives before the exit status, even if the
+ * program exits without reading its input. MINA's own shell drops the output in that case.
  */
 final class InnerCommand extends AbstractCommandSupport {
 

@@ -31,16 +31,16 @@ import org.apache.sshd.server.forward.RejectAllForwardingFilter;
 import org.apache.sshd.sftp.server.SftpSubsystemFactory;
 
 /**
- * An SSH server within the test, on a free port of this machine: commands run in a shell of the test's own user, SFTP is in the test's
- * own files, connections are passed on like a bastion does it.
+ * An in-process SSH server on a free loopback port. It runs commands in a shell as the test's user, serves local files
+ * over SFTP, and forwards connections like a bastion.
  */
 public final class InnerServer implements AutoCloseable {
 
-    /** What {@code password} is for every user. */
+    /** The password of every user. */
     static final String PASSWORD = "correct horse";
 
     static {
-        // Else Bouncy Castle becomes a provider of the whole JVM, which skep does without.
+        // Otherwise Bouncy Castle is registered as a JVM-wide provider, which skep does not do.
         System.setProperty("org.apache.sshd.security.provider.BC.useNamed", "false");
     }
 
@@ -76,21 +76,21 @@ public final class InnerServer implements AutoCloseable {
         });
     }
 
-    /** Starts one; its keys are made in {@code folder}. */
+    /** Starts a server and generates its keys in {@code directory}. */
     public static InnerServer start(Path folder, String name) throws IOException {
         InnerServer made = new InnerServer(folder, name);
         made.server.start();
         return made;
     }
 
-    /** From now on it takes the password, and nothing else. */
+    /** Accepts only password authentication from now on. */
     InnerServer askingForPassword() {
         server.setUserAuthFactories(List.of(UserAuthPasswordFactory.INSTANCE));
         server.setPasswordAuthenticator((_, given, _) -> given.equals(PASSWORD));
         return this;
     }
 
-    /** From now on it takes the password as an answer to a question, and nothing else. */
+    /** Accepts only keyboard-interactive authentication from now on. */
     InnerServer askingQuestions() {
         server.setUserAuthFactories(List.of(UserAuthKeyboardInteractiveFactory.INSTANCE));
         server.setPasswordAuthenticator((_, given, _) -> given.equals(PASSWORD));
@@ -98,14 +98,14 @@ public final class InnerServer implements AutoCloseable {
         return this;
     }
 
-    /** From now on commands find programs of this folder first. */
+    /** Prepends a directory to the PATH of all later commands. */
     InnerServer runningWith(Path bin) {
         String path = bin + ":" + System.getenv("PATH");
         server.setCommandFactory((_, line) -> new InnerCommand("env", "PATH=" + path, "sh", "-c", line));
         return this;
     }
 
-    /** Hands command lines to this login shell, as the last of these words. */
+    /** Runs command lines with this login shell, appending each as the last argument. */
     InnerServer withLoginShell(String... words) {
         server.setCommandFactory((_, line) -> new InnerCommand(
                 Stream.concat(Stream.of(words), Stream.of(line)).toArray(String[]::new)));
@@ -127,12 +127,12 @@ public final class InnerServer implements AutoCloseable {
         return this;
     }
 
-    /** How many connections it has accepted. */
+    /** Returns the number of accepted connections. */
     int connections() {
         return connections.get();
     }
 
-    /** From now on it takes certificates that this key signed, and nothing else. */
+    /** Accepts only user certificates signed by this CA from now on. */
     public InnerServer trusting(Path authority) throws IOException {
         String line = Files.readString(authority);
         server.setPublickeyAuthenticator((_, offered, _) ->
@@ -140,7 +140,7 @@ public final class InnerServer implements AutoCloseable {
         return this;
     }
 
-    /** From now on it shows this certificate for its host key. */
+    /** Presents this host certificate from now on. */
     public InnerServer showing(Path certificate) {
         server.setHostKeyCertificateProvider(new FileHostKeyCertificateProvider(certificate));
         return this;
@@ -155,17 +155,17 @@ public final class InnerServer implements AutoCloseable {
         return server.getPort();
     }
 
-    /** From now on nobody can connect. */
+    /** Stops the server, so that connections are refused. */
     void refuseConnections() throws IOException {
         server.stop(true);
     }
 
-    /** How often somebody has logged in. */
+    /** Returns the number of successful logins. */
     public int logins() {
         return logins.get();
     }
 
-    /** Breaks every connection, as a restart would. */
+    /** Closes every connection, as a restart would. */
     public void breakConnections() throws IOException {
         for (Session session : server.getActiveSessions()) {
             session.close(true);
@@ -176,7 +176,7 @@ public final class InnerServer implements AutoCloseable {
         return hostKey;
     }
 
-    /** How it is reached as root, whom no command needs sudo for. */
+    /** Returns the endpoint for root, who does not need sudo. */
     public Endpoint endpoint() throws IOException {
         return endpoint("root");
     }
@@ -187,7 +187,7 @@ public final class InnerServer implements AutoCloseable {
         return new Endpoint("127.0.0.1", port(), user, Optional.of(loginKey), trust);
     }
 
-    /** The same with a password instead of a key. */
+    /** Returns the endpoint for root with a password instead of a key. */
     Endpoint endpointWithPassword(String password) throws IOException {
         return endpoint()
                 .with(new Credentials(
@@ -199,7 +199,7 @@ public final class InnerServer implements AutoCloseable {
                         Optional.empty()));
     }
 
-    /** The same as a user who tells sudo a password. */
+    /** Returns the endpoint for a user with a sudo password. */
     Endpoint endpointWithSudo(String user, String password) throws IOException {
         Endpoint endpoint = endpoint(user);
         Value secret = Values.text(password);

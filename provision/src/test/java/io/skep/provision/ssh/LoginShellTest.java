@@ -46,7 +46,7 @@ class LoginShellTest {
     }
 
     @Test
-    void the_line_avoids_everything_that_shells_read_differently() throws Exception {
+    void command_line_avoids_syntax_that_differs_between_shells() throws Exception {
         Command command = Command.reading("printf", "%s", AWKWARD);
 
         for (RootShell shell : List.of(
@@ -60,7 +60,7 @@ class LoginShellTest {
     }
 
     @Test
-    void output_of_startup_files_and_exit_handlers_is_not_the_commands() throws Exception {
+    void filters_the_output_of_startup_files_and_exit_handlers() throws Exception {
         server.withLoginShell(
                 "sh", "-c", "seq 5000; printf Welcome; echo warning >&2; trap 'echo bye' EXIT; eval \"$0\"");
         Command command =
@@ -73,7 +73,7 @@ class LoginShellTest {
     }
 
     @Test
-    void a_host_that_does_not_run_the_command_is_quoted_whatever_the_exit_status() {
+    void reports_the_hosts_output_when_the_command_does_not_start() {
         for (int exit : List.of(0, 1, 142)) {
             server.withLoginShell("sh", "-c", "echo Please log in as ubuntu.; exit " + exit);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Passwords, against a server within this test. */
+/** Tests login and sudo passwords against an in-process server. */
 @Timeout(60)
 class PasswordsTest {
 
@@ -43,21 +43,21 @@ class PasswordsTest {
     }
 
     @Test
-    void a_password_logs_in_where_the_server_takes_one() throws Exception {
+    void logs_in_with_a_password() throws Exception {
         server.askingForPassword();
 
         assertThat(said(server.endpointWithPassword(InnerServer.PASSWORD))).isEqualTo("here");
     }
 
     @Test
-    void a_password_answers_the_question_of_a_server_that_asks() throws Exception {
+    void logs_in_with_keyboard_interactive() throws Exception {
         server.askingQuestions();
 
         assertThat(said(server.endpointWithPassword(InnerServer.PASSWORD))).isEqualTo("here");
     }
 
     @Test
-    void a_wrong_password_is_told_and_never_shown() throws Exception {
+    void reports_a_wrong_password_without_printing_it() throws Exception {
         server.askingQuestions();
         Endpoint wrong = server.endpointWithPassword("battery staple");
 
@@ -65,16 +65,16 @@ class PasswordsTest {
                 RemoteException.class, () -> connections.connect("alpha", wrong, Duration.ofSeconds(10)));
 
         assertThat(refused)
-                .hasMessageContaining("root may not come in with the password given")
+                .hasMessageContaining("authentication failed for root with the configured password")
                 .hasMessageNotContaining("battery");
         server.refuseConnections();
         assertThat(catchThrowableOfType(RemoteException.class, () -> said(wrong)))
-                .as("it is not tried again")
+                .as("the password is not retried")
                 .hasMessage(refused.getMessage());
     }
 
     @Test
-    void sudo_is_told_its_password_and_the_command_gets_its_own_input_whether_sudo_asked_or_not() throws Exception {
+    void command_receives_its_input_whether_or_not_sudo_reads_the_password() throws Exception {
         Path asking =
                 sudo("IFS= read -r given; [ \"$given\" = hush ] || { echo 'sudo: 1 incorrect password attempt' >&2;"
                         + " exit 1; }");
@@ -100,26 +100,26 @@ class PasswordsTest {
 
         assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint)))
                 .isSameAs(refused);
-        assertThat(refused).hasMessage("sudo on alpha does not take the sudo_password given for ann");
+        assertThat(refused).hasMessage("sudo on alpha rejected the sudo_password for ann");
         assertThat(Files.readAllLines(tries)).hasSize(1);
     }
 
     @Test
-    void a_sudo_that_refuses_in_words_of_its_own_is_tried_once_too() throws Exception {
+    void does_not_retry_sudo_after_an_unrecognized_error() throws Exception {
         Path tries = folder.resolve("tries");
         Path asking = sudo("echo try >> " + tries + "; echo 'Authentication failed' >&2; exit 1");
         Endpoint endpoint = server.runningWith(asking).endpointWithSudo("ann", "battery staple");
 
-        for (int asked = 0; asked < 2; asked++) {
+        for (int attempt = 0; attempt < 2; attempt++) {
             assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint)))
                     .hasMessage(
-                            "sudo on alpha does not make ann root with the sudo_password given: Authentication failed");
+                            "sudo on alpha failed for ann with the configured sudo_password: Authentication failed");
         }
         assertThat(Files.readAllLines(tries)).hasSize(1);
     }
 
     @Test
-    void a_sudo_that_was_ended_by_a_signal_has_refused_nothing() throws Exception {
+    void retries_sudo_after_it_was_killed_by_a_signal() throws Exception {
         Endpoint endpoint = server.runningWith(sudo("kill -TERM $$")).endpointWithSudo("ann", "hush");
 
         assertThat(catchThrowableOfType(RemoteException.class, () -> said(endpoint))
@@ -131,7 +131,7 @@ class PasswordsTest {
     }
 
     @Test
-    void sudo_is_told_its_password_for_a_command_whose_lines_are_heard_as_they_come() throws Exception {
+    void passes_the_sudo_password_for_a_command_with_streamed_output() throws Exception {
         Endpoint endpoint = server.runningWith(sudo(":")).endpointWithSudo("ann", "hush");
         Command command = Command.changing("cat").fed("first\nlast\n".getBytes(StandardCharsets.UTF_8));
         List<String> heard = new CopyOnWriteArrayList<>();
@@ -150,7 +150,7 @@ class PasswordsTest {
                 .strip();
     }
 
-    /** A folder with a sudo that does this before it runs what it is told to. */
+    /** Writes a fake sudo that runs {@code prelude} before the command, and returns its directory. */
     private Path sudo(String first) throws IOException {
         Path bin = Files.createDirectories(folder.resolve("bin"));
         Path sudo = bin.resolve("sudo");

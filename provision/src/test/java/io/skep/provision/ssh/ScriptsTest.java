@@ -25,7 +25,7 @@ class ScriptsTest {
     private static final String START = ANNOUNCE + "; exec sh -c \"$(printf %b \"$@\")\"";
 
     @Test
-    void root_needs_no_sudo_and_others_use_it_without_asking() {
+    void root_skips_sudo_and_other_users_run_it_non_interactively() {
         String tail = "env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin sh -c '" + START
                 + "' sh 'echo \\0047a b\\0047'";
 
@@ -40,7 +40,7 @@ class ScriptsTest {
                 "guest is not in the sudoers file.\n",
                 "sudo: a terminal is required to read the password\n"
             })
-    void what_sudo_says_is_told_from_what_a_command_says(String err) throws Exception {
+    void distinguishes_sudo_errors_from_command_output(String err) throws Exception {
         RootShell shell = shell("guest");
 
         assertThatThrownBy(() -> shell.checkStarted(notStarted(err)))
@@ -53,7 +53,7 @@ class ScriptsTest {
     }
 
     @Test
-    void a_password_for_sudo_goes_before_the_input_and_never_into_the_line() throws Exception {
+    void sends_the_sudo_password_on_stdin_and_never_in_the_command_line() throws Exception {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.sudo", Value.Entries.NONE));
         RootShell shell = new RootShell(
                 "alpha",
@@ -75,7 +75,7 @@ class ScriptsTest {
                 .isEqualTo("hush\nskep begins here\nx");
         assertThat(shell.trial()).isEqualTo("exec env LC_ALL=C sudo -k -S -p '' -- sh -c '" + ANNOUNCE + "'");
         assertThatThrownBy(() -> shell.checkTrial(notStarted("sudo: 1 incorrect password attempt")))
-                .hasMessage("sudo on alpha does not take the sudo_password given for admin");
+                .hasMessage("sudo on alpha rejected the sudo_password for admin");
     }
 
     private static RootShell shell(String user) {
@@ -87,7 +87,7 @@ class ScriptsTest {
     }
 
     @Test
-    void a_file_takes_its_place_only_when_it_is_whole() {
+    void replaces_a_file_only_after_a_complete_upload() {
         assertThat(FileScripts.write("/etc/a b/c", "0640", 7).lines())
                 .containsExactly(
                         "set -eu",
@@ -107,7 +107,7 @@ class ScriptsTest {
     }
 
     @Test
-    void a_detached_command_is_claimed_before_it_begins_and_told_only_when_whole() {
+    void claims_a_detached_command_before_running_it_and_writes_its_status_atomically() {
         DetachedScripts scripts = new DetachedScripts("step-1");
 
         assertThat(scripts.start(Command.changing("echo", "it's")))
@@ -122,7 +122,7 @@ class ScriptsTest {
     }
 
     @Test
-    void lines_are_told_when_they_are_whole_and_bytes_are_counted() {
+    void emits_complete_lines_and_counts_bytes() {
         List<String> lines = new ArrayList<>();
         try (LineSplitter splitter = new LineSplitter(lines::add)) {
             splitter.write("one\r\ntw\u00f6".getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -149,9 +149,9 @@ class ScriptsTest {
                 "arcfour256"
             })
     void weak_algorithms_are_not_offered(String name) {
-        assertThat(SafeAlgorithms.strong(name)).isFalse();
-        assertThat(SafeAlgorithms.strong("rsa-sha2-512")).isTrue();
-        assertThat(SafeAlgorithms.strong("chacha20-poly1305@openssh.com")).isTrue();
-        assertThat(SafeAlgorithms.strong("curve25519-sha256")).isTrue();
+        assertThat(SafeAlgorithms.isStrong(name)).isFalse();
+        assertThat(SafeAlgorithms.isStrong("rsa-sha2-512")).isTrue();
+        assertThat(SafeAlgorithms.isStrong("chacha20-poly1305@openssh.com")).isTrue();
+        assertThat(SafeAlgorithms.isStrong("curve25519-sha256")).isTrue();
     }
 }

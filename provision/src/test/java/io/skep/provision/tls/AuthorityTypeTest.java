@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The authority and a client of it: made, kept, made anew, with and without a time in which both are trusted. */
+/** Tests creating, keeping and rotating the CA and a client certificate, with and without an overlap period. */
 class AuthorityTypeTest {
 
     private static final Address ALICE = Address.of("client", "alice");
@@ -40,12 +40,12 @@ class AuthorityTypeTest {
     private FakeHostContext world = new FakeHostContext(Path.of(""));
 
     @BeforeEach
-    void a_world() {
+    void createContext() {
         world = new FakeHostContext(folder);
     }
 
     @Test
-    void its_keys_are_for_the_owner_alone_and_a_second_run_changes_nothing() throws Exception {
+    void stores_keys_with_owner_only_permissions_and_is_idempotent() throws Exception {
         assertThat(TYPE.look(world, target(body(Map.of()), Entries.NONE))).isInstanceOf(Observed.Absent.class);
 
         Entries outputs = make(body(Map.of()));
@@ -63,7 +63,7 @@ class AuthorityTypeTest {
     }
 
     @Test
-    void another_value_of_rotate_makes_another_one_once() throws Exception {
+    void changing_rotate_rotates_the_ca_once() throws Exception {
         Entries before = make(body(Map.of()));
         Entries wanted = body(Map.of("rotate", Entries.of(Map.of("ca", Values.text("1")))));
 
@@ -71,18 +71,18 @@ class AuthorityTypeTest {
         Entries after = make(wanted);
 
         assertThat(after.get("certificate")).isNotEqualTo(before.get("certificate"));
-        assertThat(after.get("bundle")).as("no overlap was asked for").isEqualTo(after.get("certificate"));
-        // Killed before it was recorded: what is recorded is the former one still.
+        assertThat(after.get("bundle")).as("no overlap is configured").isEqualTo(after.get("certificate"));
+        // Simulates a crash before the state was written: the state still holds the previous CA.
         assertThat(differences(wanted, body(Map.of()), before)).isEmpty();
         assertThat(make(wanted)).isEqualTo(after);
-        // A machine that has the former one only believes the record.
+        // A machine that has only the previous CA uses the one in the state.
         Files.delete(file());
         make(body(Map.of()));
         assertThat(differences(wanted, wanted, after)).isEmpty();
     }
 
     @Test
-    void with_an_overlap_both_are_trusted_until_it_ends() throws Exception {
+    void trusts_both_cas_until_the_overlap_ends() throws Exception {
         make(body(Map.of()));
         Entries wanted =
                 body(Map.of("overlap", Values.text("24h"), "rotate", Entries.of(Map.of("ca", Values.text("1")))));
@@ -103,7 +103,7 @@ class AuthorityTypeTest {
     }
 
     @Test
-    void one_that_ends_soon_is_made_anew_and_so_is_one_of_another_kind_of_key() throws Exception {
+    void rotates_a_ca_that_expires_soon_or_has_another_key_type() throws Exception {
         Entries short1 = body(Map.of("valid", Values.text("90h")));
         Entries before = make(short1);
         world.pause(Duration.ofHours(61));
@@ -118,7 +118,7 @@ class AuthorityTypeTest {
     }
 
     @Test
-    void where_its_key_is_on_another_machine_it_is_there_and_signs_nothing() throws Exception {
+    void a_ca_without_a_local_key_is_present_but_cannot_sign() throws Exception {
         Entries outputs = make(body(Map.of()));
         Files.delete(file());
 
@@ -144,7 +144,7 @@ class AuthorityTypeTest {
     }
 
     @Test
-    void one_of_the_users_own_is_taken_up_and_its_key_must_fit() throws Exception {
+    void adopts_a_custom_ca_and_requires_a_matching_key() throws Exception {
         CaCertificate own = new CertificateIssuer(new SecureRandom(), world.now()).authority("own", KeyType.EC, Duration.ofDays(900));
         CaCertificate other = new CertificateIssuer(new SecureRandom(), world.now()).authority("other", KeyType.EC, Duration.ofDays(900));
 
@@ -156,7 +156,7 @@ class AuthorityTypeTest {
         Files.delete(file());
         assertThatThrownBy(() -> new CreateAuthority(CertificateAuthority.ADDRESS, own(own, other)).run(world))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("\"ca.key\" is not the key of \"ca.certificate\"")
+                .hasMessageContaining("\"ca.key\" does not match \"ca.certificate\"")
                 .hasMessageNotContaining("PRIVATE");
     }
 
@@ -189,7 +189,7 @@ class AuthorityTypeTest {
     }
 
     @Test
-    void a_damaged_file_is_named_and_nothing_of_it_is_told() throws Exception {
+    void reports_a_damaged_file_without_printing_its_content() throws Exception {
         make(body(Map.of()));
         Files.writeString(file(), "{\"key\": \"canary\"");
 

@@ -20,7 +20,7 @@ class CertificateCheckTest {
     private final String year = server(Duration.ofDays(365));
 
     @Test
-    void a_certificate_that_fits_is_valid_with_names_to_spare() {
+    void a_matching_certificate_is_valid_even_with_extra_names() {
         assertThat(judged(year, NOW)).isEqualTo("valid");
         assertThat(new CertificateCheck(List.of(ROOT.certificate()), "ec", SubjectAltNames.of(List.of("alpha")), false)
                         .judged(year, NOW))
@@ -28,7 +28,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void it_is_to_be_renewed_thirty_days_before_it_ends_and_expires_to_the_second() {
+    void renewal_is_due_thirty_days_before_expiry_to_the_second() {
         Instant end = NOW.plus(Duration.ofDays(365));
 
         assertThat(judged(year, end.minus(Duration.ofDays(30)).minusSeconds(1))).isEqualTo("valid");
@@ -39,7 +39,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void a_short_one_is_renewed_in_its_last_third() {
+    void a_short_lived_certificate_is_renewed_in_its_last_third() {
         String hours = server(Duration.ofHours(3));
 
         assertThat(judged(hours, NOW.plus(Duration.ofMinutes(110)))).isEqualTo("valid");
@@ -47,7 +47,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void what_is_wrong_with_it_is_named() {
+    void the_status_names_the_problem() {
         CaCertificate other = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(3650));
         X509Certificate root = ROOT.certificate();
 
@@ -68,7 +68,7 @@ class CertificateCheckTest {
     }
 
     @Test
-    void names_are_host_names_and_addresses() {
+    void normalizes_and_validates_subject_alternative_names() {
         assertThat(SubjectAltNames.of(List.of("B.example", "b.EXAMPLE", "::1", "0:0:0:0:0:0:0:1", "")))
                 .containsExactly("0:0:0:0:0:0:0:1", "b.example");
         assertThat(SubjectAltNames.fits("*.example.org")).isTrue();

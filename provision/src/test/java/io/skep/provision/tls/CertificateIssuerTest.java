@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is made, read again with the JDK's own parser and checked along its own path. */
+/** Checks issued certificates with the JDK's parser and certification path validator. */
 class CertificateIssuerTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T12:00:00Z");
@@ -31,7 +31,7 @@ class CertificateIssuerTest {
 
     @ParameterizedTest
     @EnumSource(KeyType.class)
-    void an_authority_signs_servers_and_clients_that_the_jdk_takes(KeyType type) throws Exception {
+    void issues_server_and_client_certificates_that_the_jdk_accepts(KeyType type) throws Exception {
         CaCertificate root = ISSUING.authority("shop", type, YEAR);
         IssuedCertificate server = ISSUING.server(
                 root, "alpha", SubjectAltNames.of(List.of("alpha", "10.0.0.5", "FE80::1")), type, Duration.ofDays(90), false);
@@ -55,7 +55,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void a_peer_is_both_and_nothing_outlives_its_authority() throws Exception {
+    void a_peer_certificate_has_both_usages_and_does_not_outlive_its_ca() throws Exception {
         CaCertificate root = ISSUING.authority("shop", KeyType.EC, Duration.ofDays(10));
         IssuedCertificate peer = ISSUING.server(root, "alpha", SubjectAltNames.of(List.of("alpha")), KeyType.EC, YEAR, true);
 
@@ -65,7 +65,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void two_authorities_of_one_topology_bear_two_names_and_serial_numbers_are_positive_and_long() {
+    void cas_have_distinct_names_and_long_positive_serial_numbers() {
         CaCertificate one = ISSUING.authority("shop", KeyType.EC, YEAR);
         CaCertificate other = ISSUING.authority("shop", KeyType.EC, YEAR);
 
@@ -76,7 +76,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void a_client_keeps_its_key_where_it_gets_another_certificate() {
+    void reissues_a_client_certificate_for_the_existing_key() {
         CaCertificate root = ISSUING.authority("shop", KeyType.EC, YEAR);
         IssuedCertificate first = ISSUING.client(root, "alice", KeyType.EC, YEAR);
         IssuedCertificate second = ISSUING.client(root, "alice", first.certificate().getPublicKey(), YEAR);
@@ -86,7 +86,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void no_provider_is_registered_for_it() {
+    void does_not_register_the_bouncy_castle_provider() {
         ISSUING.authority("shop", KeyType.EC, YEAR);
 
         assertThat(Arrays.stream(Security.getProviders()).map(each -> each.getName()))
@@ -94,7 +94,7 @@ class CertificateIssuerTest {
     }
 
     @Test
-    void keys_of_older_forms_are_read_and_nothing_of_a_broken_one_is_told() throws Exception {
+    void parses_private_keys_and_never_prints_a_malformed_one() throws Exception {
         String sec1 = """
                 -----BEGIN EC PRIVATE KEY-----
                 MHcCAQEEIAp1sX4/dq3SdxvKXoOQhwQUAlTPyq3dQ0fGxFr1gJHXoAoGCCqGSM49

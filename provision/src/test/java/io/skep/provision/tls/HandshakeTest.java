@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real handshakes, mutual and with names checked, while the authority is made anew under a client that asks on and on. */
+/**
+ * Performs real mutual TLS handshakes with host name verification, including a CA rotation while a client keeps sending
+ * requests.
+ */
 class HandshakeTest {
 
     private static final Address ALICE = Address.of("client", "alice");
@@ -50,9 +53,9 @@ class HandshakeTest {
     HandshakeTest() throws Exception {}
 
     @BeforeEach
-    void an_authority_a_server_and_a_client() throws Exception {
+    void createCaServerAndClient() throws Exception {
         world = new FakeHostContext(folder);
-        // The JDK looks at its own clock.
+        // The JDK validates certificates against the system clock.
         world.pause(Duration.between(world.now(), java.time.Instant.now()));
         authority("");
         restart();
@@ -60,7 +63,7 @@ class HandshakeTest {
     }
 
     @AfterEach
-    void the_end() throws Exception {
+    void stopServer() throws Exception {
         over.set(true);
         for (AutoCloseable each : open) {
             each.close();
@@ -68,7 +71,7 @@ class HandshakeTest {
     }
 
     @Test
-    void a_client_with_a_certificate_is_let_in_and_one_without_is_not() throws Exception {
+    void accepts_a_client_only_with_a_certificate() throws Exception {
         int port = listen();
 
         assertThat(ask(port, context(files()))).isEqualTo("hello");
@@ -78,7 +81,7 @@ class HandshakeTest {
     }
 
     @Test
-    void with_an_overlap_no_request_is_refused_while_the_authority_is_made_anew() throws Exception {
+    void rotation_with_an_overlap_rejects_no_request() throws Exception {
         int port = listen();
         AtomicInteger answered = new AtomicInteger();
         List<Throwable> refused = Collections.synchronizedList(new ArrayList<>());
@@ -99,9 +102,9 @@ class HandshakeTest {
         client();
         more(answered);
         assertThat(certificate)
-                .as("clients elsewhere know the former authority only")
+                .as("clients on other machines know only the previous CA")
                 .isEqualTo(before);
-        world.pause(Duration.ofMinutes(6)); // less than certificates are valid before they are made
+        world.pause(Duration.ofMinutes(6)); // less than the period by which certificates are backdated
         authority("1");
         restart();
         client();
@@ -115,7 +118,7 @@ class HandshakeTest {
                 .hasSize(1);
     }
 
-    /** Some more requests are answered with what is there now. */
+    /** Waits until several more requests succeed with the current certificates. */
     private static void more(AtomicInteger answered) throws InterruptedException {
         int enough = answered.get() + 5;
         for (int tries = 0; tries < 1000 && answered.get() < enough; tries++) {
@@ -135,7 +138,7 @@ class HandshakeTest {
         new IssueClientCertificate(ALICE, Entries.of(Map.of("key_type", Values.text("ec"))), false).run(world);
     }
 
-    /** As the engine's own step does: the certificate stays while it is in order. */
+    /** Simulates an engine restart. Like the engine's step, keeps the certificate while it is valid. */
     private void restart() throws Exception {
         CertificateAuthority authority = ServerCertificate.authority(world);
         ServerCertificate server = new ServerCertificate(TLS, SubjectAltNames.of(List.of("localhost", "127.0.0.1")));
@@ -175,7 +178,7 @@ class HandshakeTest {
             socket.getOutputStream().write(socket.getInputStream().read());
             socket.getOutputStream().write("ello".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         } catch (IOException refused) {
-            return; // the client finds out by itself, which is what counts here
+            return; // The test observes the failure on the client side.
         }
     }
 
@@ -226,8 +229,7 @@ class HandshakeTest {
     private static javax.net.ssl.TrustManager[] trusting(String bundle) throws Exception {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, NONE);
-        for (X509Certificate each : Pem.certificates(bundle)) {
-            store.setCertificateEntry(each.getSerialNumber().toString(), each);
+        for (X509Certificate ca : Pem.certificates(bundle)) { store.setCertificateEntry(ca.getSerialNumber().toString(), ca);
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);

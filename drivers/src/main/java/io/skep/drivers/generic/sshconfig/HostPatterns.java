@@ -3,7 +3,10 @@ package io.skep.drivers.generic.sshconfig;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The patterns of a {@code Host} line: one must match, and none that begins with {@code !}. */
+/**
+ * The patterns of a {@code Host} line. A host matches if at least one plain pattern and no negated ({@code !}) pattern
+ * matches it.
+ */
 record HostPatterns(List<String> patterns) {
 
     boolean match(String host) {
@@ -20,7 +23,7 @@ record HostPatterns(List<String> patterns) {
         return found;
     }
 
-    /** Whether a text is of a pattern with {@code *} and {@code ?}. */
+    /** Returns whether the text matches a pattern with the wildcards {@code *} and {@code ?}. */
     static boolean matches(String pattern, String text) {
         StringBuilder expression = new StringBuilder();
         pattern.codePoints()

@@ -8,12 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files that a word of an {@code Include} line names: a path, or one with {@code *} and {@code ?} in it; sorted, hidden ones left out. */
+/**
+ * Expands an argument of an {@code Include} line, which is a path with optional {@code *} and {@code ?} wildcards.
+ * Results are sorted, and wildcards do not match hidden files.
+ */
 final class IncludedFiles {
 
     private IncludedFiles() {}
 
-    /** Those there are; none is no error. */
+    /** Returns the existing files that match the path. An empty result is not an error. */
     static List<Path> of(Path path) {
         Path root = path.getRoot();
         List<Path> found = root == null ? List.of() : List.of(root);
@@ -38,7 +41,7 @@ final class IncludedFiles {
                     .sorted()
                     .toList();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the folder " + folder, failed);
+            throw new UncheckedIOException("cannot read the directory " + folder, failed);
         }
     }
 

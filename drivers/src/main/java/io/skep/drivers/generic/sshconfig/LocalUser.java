@@ -6,26 +6,30 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Whose configuration is read.
+ * The local user whose OpenSSH configuration is read.
  *
- * @param home the home folder, {@code ~} and {@code %d}
- * @param name the login name on this machine, {@code %u}
- * @param environment for <code>${NAME}</code>
+ * @param home the home directory, substituted for {@code ~} and {@code %d}
+ * @param name the local login name, substituted for {@code %u}
+ * @param environment the variables substituted for <code>${NAME}</code>
  */
 public record LocalUser(Path home, String name, Map<String, String> environment) {
 
-    /** The one this process runs as. */
+    /** Returns the user that this process runs as. */
     public static LocalUser ours(Map<String, String> environment) {
         return new LocalUser(HomeDirectory.of(environment), System.getProperty("user.name"), environment);
     }
 
-    /** The text with a leading {@code ~/} replaced; the home of somebody else is a {@link UserError}. */
+    /**
+     * Expands a leading {@code ~} to the home directory.
+     *
+     * @throws UserError if the text refers to another user's home directory
+     */
     String withoutTilde(String text, String place) {
         if (text.equals("~") || text.startsWith("~/")) {
             return home + text.substring(1);
         } else if (text.startsWith("~")) {
             throw new UserError(
-                    place + ": the home folder of another user, " + text + ", is not looked up; write it out");
+                    place + ": skep cannot expand another user's home directory in " + text + ". Use an absolute path");
         }
         return text;
     }

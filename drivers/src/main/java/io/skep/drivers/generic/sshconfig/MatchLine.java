@@ -34,24 +34,28 @@ record MatchLine(List<Criterion> criteria) {
             String argument = parts.length > 1 ? parts[1] : "";
             if (parts.length == 1 && !WITHOUT_ARGUMENT.contains(name)) {
                 if (!words.hasNext()) {
-                    throw new UserError(line.place() + ": Match " + name + " needs an argument");
+                    throw new UserError(line.place() + ": Match " + name + " requires an argument");
                 }
                 argument = words.next();
             }
             criteria.add(new Criterion(name, negated, argument));
         }
         if (criteria.isEmpty()) {
-            throw new UserError(line.place() + ": Match needs a criterion");
+            throw new UserError(line.place() + ": Match requires a criterion");
         }
         return new MatchLine(criteria);
     }
 
-    /** Whether it makes ssh read the configuration a second time. */
+    /** Returns whether this line makes ssh read the configuration a second time. */
     boolean requestsFinalPass() {
         return criteria.stream().anyMatch(criterion -> criterion.name().equals("final"));
     }
 
-    /** @param subjects what each criterion that takes patterns is compared with */
+    /**
+     * Evaluates all criteria.
+     *
+     * @param subjects the value to match against the patterns of each criterion, by criterion name
+     */
     Result evaluate(Map<String, String> subjects, boolean finalPass) {
         Result result = Result.YES;
         for (Criterion criterion : criteria) {

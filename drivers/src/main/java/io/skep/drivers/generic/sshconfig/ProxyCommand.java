@@ -11,7 +11,11 @@ final class ProxyCommand {
 
     private ProxyCommand() {}
 
-    /** The jump that the line stands for. Any other command is a {@link UserError}. */
+    /**
+     * Returns the jump host that the line specifies.
+     *
+     * @throws UserError if the line is any other command
+     */
     static SshDestination jump(SshConfigLine line, Map<Character, String> tokens) {
         Iterator<String> words =
                 line.words().stream().dropWhile("exec"::equals).toList().iterator();
@@ -50,7 +54,6 @@ final class ProxyCommand {
     }
 
     private static UserError unsupported(SshConfigLine line) {
-        return new UserError(line.place() + ": skep does not run a ProxyCommand other than ssh -W %h:%p HOST; use"
-                + " ProxyJump, or a jump block in the driver block");
+        return new UserError(line.place() + ": skep does not run a ProxyCommand other than `ssh -W %h:%p HOST`. Use" + " ProxyJump, or add a jump block to the driver block");
     }
 }

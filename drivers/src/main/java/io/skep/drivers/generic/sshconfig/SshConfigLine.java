@@ -9,17 +9,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One line of a configuration: a keyword and its words.
+ * One line of an OpenSSH configuration: a keyword and its arguments.
  *
- * @param place {@code file:line}, for messages
- * @param keyword in small letters
+ * @param place {@code file:line}, for error messages
+ * @param keyword the keyword in lower case
  */
 record SshConfigLine(String place, String keyword, List<String> words) {
 
-    /** A keyword, perhaps in quotes; then white space or one equals sign. */
+    /** Matches an optionally quoted keyword, followed by whitespace or one equals sign. */
     private static final Pattern FORM = Pattern.compile("\"?([A-Za-z0-9]+)\"?(?:[ \\t]*=[ \\t]*|[ \\t]+|$)(.*)");
 
-    /** The lines of a file that say something; one that cannot be read is a {@link UserError}. */
+    /**
+     * Parses a file, skipping blank lines and comments.
+     *
+     * @throws UserError if a line is malformed
+     */
     static List<SshConfigLine> of(String file, String content) {
         List<SshConfigLine> lines = new ArrayList<>();
         String[] texts = content.split("\\r?\\n", -1);
@@ -35,15 +39,19 @@ record SshConfigLine(String place, String keyword, List<String> words) {
     private static SshConfigLine line(String place, String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new UserError(place + ": this is no line of an ssh configuration: " + text);
+            throw new UserError(place + ": invalid ssh configuration line: " + text);
         }
         String keyword = matcher.group(1).toLowerCase(Locale.ROOT);
         return new SshConfigLine(place, keyword, SshConfigTokenizer.of(matcher.group(2), place));
     }
 
-    /** The first word; where there is none the line is wrong. */
+    /**
+     * Returns the first argument.
+     *
+     * @throws UserError if the line has no argument
+     */
     String word() {
-        return first().orElseThrow(() -> new UserError(place + ": nothing stands behind " + keyword));
+        return first().orElseThrow(() -> new UserError(place + ": " + keyword + " requires an argument"));
     }
 
     private Optional<String> first() {

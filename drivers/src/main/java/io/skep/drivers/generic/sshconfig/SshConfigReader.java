@@ -14,8 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads a configuration for one host, from the top down: of each keyword the first line that applies counts, except for those that add up.
- * What would change how a host is reached and is not understood here is refused where it applies.
+ * Reads an OpenSSH configuration for one host, from top to bottom. For each keyword the first applicable line wins,
+ * except for cumulative keywords such as {@code IdentityFile}.
+ *
+ * <p>An unsupported directive that would change how the host is reached is an error if it applies to the host.
  */
 final class SshConfigReader {
 
@@ -50,17 +52,23 @@ final class SshConfigReader {
         typed.port().ifPresent(port -> note(new SshConfigLine(typed.host(), "port", List.of(port.toString()))));
     }
 
-    /** The lines that apply to a host, by their keywords. A user or port of {@code typed} takes precedence, as on ssh's command line. */
+    /**
+     * Returns the lines that apply to a host, by keyword. A user or port in {@code destination} takes precedence, as on
+     * ssh's command line.
+     */
     static Map<String, List<SshConfigLine>> of(Path file, SshDestination typed, LocalUser person) {
         return of(file.toString(), content(file), typed, person);
     }
 
-    /** The same for a text that is in no file. */
+    /**
+     * Returns the lines of an in-memory configuration that apply to a host. {@code name} identifies it in error
+     * messages.
+     */
     static Map<String, List<SshConfigLine>> of(String name, String text, SshDestination typed, LocalUser person) {
         SshConfigReader reading = new SshConfigReader(typed, person);
         reading.read(name, text, 0, Optional.empty());
         if (reading.canonicalizes() || reading.finalPassRequested) {
-            // The second pass cannot change the host name any more.
+            // The second pass can no longer change the host name.
             reading.note(new SshConfigLine(name, "hostname", List.of("%h")));
             reading.finalPass = true;
             reading.read(name, text, 0, Optional.empty());
@@ -68,7 +76,11 @@ final class SshConfigReader {
         return reading.found;
     }
 
-    /** @param undecided the enclosing {@code Match} line, if it is unknown whether that applies */
+    /**
+     * Collects the applicable lines of one file.
+     *
+     * @param undecided the enclosing {@code Match} line, if it is unknown whether that line applies
+     */
     private void read(String name, String text, int depth, Optional<SshConfigLine> undecided) {
         boolean applies = true;
         Optional<SshConfigLine> doubt = undecided;
@@ -92,7 +104,7 @@ final class SshConfigReader {
         }
     }
 
-    /** Whether CanonicalizeHostname asks for a second pass. Fails if the name would depend on a DNS lookup. */
+    /** Returns whether CanonicalizeHostname requires a second pass. Fails if the name would depend on a DNS lookup. */
     private boolean canonicalizes() {
         List<SshConfigLine> lines = found.getOrDefault("canonicalizehostname", List.of());
         if (lines.isEmpty() || lines.getFirst().word().matches("(?i)no|false")) {
@@ -103,8 +115,7 @@ final class SshConfigReader {
         boolean complete = name.matches("[\\d.]+|.*:.*")
                 || name.chars().filter(letter -> letter == '.').count() > mostDots;
         if (found.containsKey("canonicaldomains") && !complete) {
-            throw new UserError(lines.getFirst().place() + ": skep does not search CanonicalDomains for " + name
-                    + "; write its full name in address, or give it a HostName");
+            throw new UserError(lines.getFirst().place() + ": skep does not search CanonicalDomains for " + name + ". Set address to the fully qualified name, or add a HostName for it");
         }
         return true;
     }
@@ -125,14 +136,14 @@ final class SshConfigReader {
         return line.evaluate(subjects, finalPass);
     }
 
-    /** Reading a topology must not run commands, so {@code Match exec} is acceptable only where its result changes nothing. */
+    /**
+     * Fails if the line would take effect under a {@code Match} that skep cannot evaluate. Loading a topology must not
+     * run commands, so {@code Match exec} is acceptable only where its result changes nothing.
+     */
     private void refuseIfItMatters(SshConfigLine line, SshConfigLine match) {
         String slot = slot(line);
         if (USED.contains(slot) && (ADDING.contains(slot) || !found.containsKey(slot))) {
-            throw new UserError(match.place() + ": skep does not evaluate Match " + String.join(" ", match.words())
-                    + ", which decides whether " + line.keyword() + " (" + line.place() + ") applies to "
-                    + typed.host() + "; exclude the host, as in Match !originalhost " + typed.host()
-                    + " ..., and put what it needs into a Host block");
+            throw new UserError(match.place() + ": skep does not evaluate Match " + String.join(" ", match.words()) + ", which decides whether " + line.keyword() + " (" + line.place() + ") applies to " + typed.host() + ". Exclude the host, as in Match !originalhost " + typed.host() + " ..., and move its settings to a Host block");
         }
     }
 
@@ -143,13 +154,16 @@ final class SshConfigReader {
                 : person.home().resolve(".ssh").resolve(path);
         for (Path file : IncludedFiles.of(whole.normalize())) {
             if (depth > DEEPEST) {
-                throw new UserError(file + " is included in more than " + DEEPEST + " files, perhaps by itself");
+                throw new UserError("Include is nested more than " + DEEPEST + " levels deep at " + file + ". Check whether the file includes itself");
             }
             read(file.toString(), content(file), depth, undecided);
         }
     }
 
-    /** Of ProxyJump and ProxyCommand, the first one excludes the other. */
+    /**
+     * Returns the key under which a line is collected. ProxyJump and ProxyCommand share a key because the first one
+     * excludes the other.
+     */
     private static String slot(SshConfigLine line) {
         return List.of("proxyjump", "proxycommand").contains(line.keyword()) ? "proxy" : line.keyword();
     }
@@ -159,8 +173,7 @@ final class SshConfigReader {
         if (REFUSED.contains(keyword)
                 && !found.containsKey(keyword)
                 && !List.of("no", "none").contains(line.word())) {
-            throw new UserError(line.place() + ": " + keyword + " is not understood here; write what it is for in the"
-                    + " driver block, and leave out ssh_config");
+            throw new UserError(line.place() + ": skep does not support " + keyword + ". Remove ssh_config and put the connection" + " settings in the driver block");
         }
         List<SshConfigLine> known = found.computeIfAbsent(slot(line), _ -> new ArrayList<>());
         if (known.isEmpty() || ADDING.contains(keyword)) {
@@ -172,7 +185,7 @@ final class SshConfigReader {
         try {
             return UserFiles.text(file);
         } catch (NoSuchFileException none) {
-            throw new UserError("There is no file " + file, none);
+            throw new UserError("File " + file + " does not exist", none);
         } catch (CharacterCodingException binary) {
             throw new UserError(file + " is not UTF-8 or UTF-16 text", binary);
         } catch (IOException failed) {

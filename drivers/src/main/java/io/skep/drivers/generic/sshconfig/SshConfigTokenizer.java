@@ -4,7 +4,10 @@ import io.skep.plans.failure.UserError;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes the words of a line apart as OpenSSH does: quotes of both kinds, a backslash before either or before itself, a comment at the end. */
+/**
+ * Splits a line into arguments as OpenSSH does. Supports single and double quotes, backslash escapes for quotes and
+ * backslashes, and a trailing comment.
+ */
 final class SshConfigTokenizer {
 
     private final String text;
@@ -16,7 +19,11 @@ final class SshConfigTokenizer {
         this.place = place;
     }
 
-    /** The words; a quote that does not end is a {@link UserError} that names the place. */
+    /**
+     * Returns the arguments in the text.
+     *
+     * @throws UserError naming {@code location} if a quote is not closed
+     */
     static List<String> of(String text, String place) {
         return new SshConfigTokenizer(text, place).words();
     }
@@ -52,7 +59,7 @@ final class SshConfigTokenizer {
             at++;
         }
         if (quote != 0) {
-            throw new UserError(place + ": a quote " + quote + " does not end");
+            throw new UserError(place + ": missing closing quote " + quote);
         }
         return word.toString();
     }

@@ -6,11 +6,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A machine as it is typed for ssh: {@code [user@]host[:port]}, {@code ssh://[user@]host[:port]}, with an IPv6 address in brackets where a
- * port follows.
+ * A destination in ssh's syntax: {@code [user@]host[:port]} or {@code ssh://[user@]host[:port]}. An IPv6 address needs
+ * brackets if a port follows.
  *
- * @param user empty: what a configuration says, or else a default
- * @param port empty: the same
+ * @param user the login name, or empty to use the configuration or the default
+ * @param port the port, or empty to use the configuration or the default
  */
 public record SshDestination(String host, Optional<String> user, Optional<Integer> port) {
 
@@ -19,7 +19,11 @@ public record SshDestination(String host, Optional<String> user, Optional<Intege
     private static final Pattern BARE_IPV6 =
             Pattern.compile("(?:(.+)@)?([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)");
 
-    /** Reads one; anything else is a {@link UserError} that names the place. */
+    /**
+     * Parses a destination.
+     *
+     * @throws UserError naming {@code location} if the text is malformed
+     */
     public static SshDestination of(String text, String place) {
         Matcher six = BARE_IPV6.matcher(text);
         if (six.matches()) {
@@ -27,7 +31,7 @@ public record SshDestination(String host, Optional<String> user, Optional<Intege
         }
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new UserError(place + ": \"" + text + "\" is no host; one is written [user@]host[:port]");
+            throw new UserError(place + ": \"" + text + "\" is not a valid destination. Expected [user@]host[:port]");
         }
         return new SshDestination(
                 matcher.group(2) == null ? matcher.group(3) : matcher.group(2),

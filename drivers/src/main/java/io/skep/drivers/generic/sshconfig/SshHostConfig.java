@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a configuration says of one host, as {@code ssh -G} prints it. Whatever is wrong is a {@link UserError} with the file and the line.
- * Pure, once it is read.
+ * The effective OpenSSH configuration of one host, as {@code ssh -G} prints it. An invalid value causes a {@link
+ * UserError} with the file and line. Performs no I/O after it has been read.
  */
 public final class SshHostConfig {
 
@@ -28,23 +28,23 @@ public final class SshHostConfig {
         this.lines = lines;
     }
 
-    /** Reads a file, and the files it includes, for the host as it is typed. */
+    /** Reads a file and its includes for a host, named as on ssh's command line. */
     public static SshHostConfig of(Path file, String host, LocalUser person) {
         return of(file, new SshDestination(host, Optional.empty(), Optional.empty()), person);
     }
 
-    /** The same, with a user or port that takes precedence over the file. */
+    /** Reads a file and its includes for a destination whose user or port takes precedence over the file. */
     public static SshHostConfig of(Path file, SshDestination typed, LocalUser person) {
         return new SshHostConfig(typed.host(), person, SshConfigReader.of(file, typed, person));
     }
 
-    /** The same for a text that is in no file. */
+    /** Parses an in-memory configuration for a host. {@code name} identifies it in error messages. */
     public static SshHostConfig of(String name, String text, String host, LocalUser person) {
         return new SshHostConfig(
                 host, person, SshConfigReader.of(name, text, new SshDestination(host, Optional.empty(), Optional.empty()), person));
     }
 
-    /** The names in the {@code Host} lines of a text that are no patterns, in their order. */
+    /** Returns the names in the {@code Host} lines of a configuration, in order and without patterns. */
     public static List<String> named(String name, String text) {
         return SshConfigLine.of(name, text).stream()
                 .filter(line -> line.keyword().equals("host"))
@@ -54,7 +54,7 @@ public final class SshHostConfig {
                 .toList();
     }
 
-    /** The name or address to connect to. */
+    /** Returns the name or address to connect to. */
     public String hostName() {
         String name = first("hostname")
                 .map(line -> TokenExpansion.expanded(line.word(), Map.of('h', host), line.place()))
@@ -62,37 +62,37 @@ public final class SshHostConfig {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** Whom to log in as; where nothing says it, the person's own name. */
+    /** Returns the remote user, which defaults to the local user's name. */
     public String user() {
         return first("user").map(SshConfigLine::word).orElse(person.name());
     }
 
-    /** The port; 22 where nothing says another. */
+    /** Returns the port, which defaults to 22. */
     public int port() {
         return first("port").map(line -> port(line.word(), line.place())).orElse(USUAL_PORT);
     }
 
-    /** The private keys in their order, as they are written; none where nothing is said, or only {@code none}. */
+    /** Returns the {@code IdentityFile} values in order and unexpanded, omitting {@code none}. */
     public List<String> identityFiles() {
         return texts("identityfile");
     }
 
-    /** The private keys as paths. */
+    /** Returns the expanded paths of the private keys. */
     public List<Path> keys() {
         return paths("identityfile");
     }
 
-    /** The certificates in their order, as they are written. */
+    /** Returns the {@code CertificateFile} values in order and unexpanded. */
     public List<String> certificateFiles() {
         return texts("certificatefile");
     }
 
-    /** The certificates as paths. */
+    /** Returns the expanded paths of the certificates. */
     public List<Path> certificates() {
         return paths("certificatefile");
     }
 
-    /** The socket of the agent; empty: that of the environment, or none at all. */
+    /** Returns the agent's socket, or empty if the host uses the environment's agent or no agent. */
     public Optional<Path> agent() {
         return first("identityagent")
                 .filter(line -> !line.word().equals("none") && !line.word().equals("SSH_AUTH_SOCK"))
@@ -103,7 +103,9 @@ public final class SshHostConfig {
                 });
     }
 
-    /** Whether the agent's other keys are withheld: {@code IdentitiesOnly yes} or {@code IdentityAgent none}. */
+    /**
+     * Returns whether the agent's other keys are withheld: {@code IdentitiesOnly yes} or {@code IdentityAgent none}.
+     */
     public boolean identitiesOnly() {
         return first("identitiesonly")
                         .filter(line -> line.word().matches("(?i)yes|true"))
@@ -113,7 +115,7 @@ public final class SshHostConfig {
                         .isPresent();
     }
 
-    /** The jumps in their order, {@code [user@]host[:port]} each; none where it is reached from here. */
+    /** Returns the jump hosts in order, or an empty list for a direct connection. */
     public List<SshDestination> jumps() {
         Optional<SshConfigLine> line = first("proxy").filter(each -> !each.words().equals(List.of("none")));
         if (line.isEmpty()) {
@@ -130,7 +132,7 @@ public final class SshHostConfig {
         return jumps;
     }
 
-    /** The files that list host keys; none where nothing is said. */
+    /** Returns the {@code UserKnownHostsFile} paths, or an empty list if none is configured. */
     public List<Path> knownHosts() {
         return first("userknownhostsfile")
                 .filter(line -> !line.words().equals(List.of("none")))
@@ -140,7 +142,7 @@ public final class SshHostConfig {
                 .orElse(List.of());
     }
 
-    /** Every file in which ssh looks for host keys, including the default and global ones. */
+    /** Returns every file in which ssh searches for host keys, including the default and global ones. */
     public List<Path> allKnownHosts() {
         List<Path> own = first("userknownhostsfile").isPresent()
                 ? knownHosts()
@@ -154,17 +156,17 @@ public final class SshHostConfig {
                 .toList();
     }
 
-    /** The name under which the host's key is listed, if that is not its host name. */
+    /** Returns the name under which the host's key is listed, if that is not its host name. */
     public Optional<String> hostKeyAlias() {
         return first("hostkeyalias").map(SshConfigLine::word).filter(alias -> !alias.equals("none"));
     }
 
-    /** What is said of unknown host keys. It loosens nothing here: those are refused. */
+    /** Returns the {@code StrictHostKeyChecking} value. skep rejects unknown host keys regardless of it. */
     public Optional<String> strictHostKeyChecking() {
         return first("stricthostkeychecking").map(SshConfigLine::word);
     }
 
-    /** Where a keyword was taken from, {@code file:line}; empty where nothing says it. */
+    /** Returns the {@code file:line} that sets a keyword, or empty if the keyword is not set. */
     public Optional<String> place(String keyword) {
         return first(keyword.toLowerCase(Locale.ROOT)).map(SshConfigLine::place);
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces what stands for something else in a word: {@code %h}, <code>${NAME}</code>. */
+/** Expands tokens such as {@code %h} and variables such as <code>${NAME}</code> in an argument. */
 final class TokenExpansion {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]*)}");
@@ -14,24 +14,32 @@ final class TokenExpansion {
 
     private TokenExpansion() {}
 
-    /** The word with its tokens replaced; one that is not among them is a {@link UserError}. */
+    /**
+     * Expands the percent tokens.
+     *
+     * @throws UserError if a token is not in {@code tokens}
+     */
     static String expanded(String word, Map<Character, String> tokens, String place) {
         return TOKEN.matcher(word).replaceAll(found -> {
             char token = found.group(1).isEmpty() ? ' ' : found.group(1).charAt(0);
             String known = token == '%' ? "%" : tokens.get(token);
             if (known == null) {
-                throw new UserError(place + ": %" + token + " is not understood in \"" + word + "\"");
+                throw new UserError(place + ": unsupported token %" + token + " in \"" + word + "\"");
             }
             return Matcher.quoteReplacement(known);
         });
     }
 
-    /** The word with variables of the environment replaced; one that is not set is a {@link UserError}. */
+    /**
+     * Expands the environment variables.
+     *
+     * @throws UserError if a variable is not set
+     */
     static String withVariables(String word, Map<String, String> environment, String place) {
         return VARIABLE.matcher(word).replaceAll(found -> {
             String value = environment.get(found.group(1));
             if (value == null) {
-                throw new UserError(place + ": the variable " + found.group(1) + " of the environment is not set");
+                throw new UserError(place + ": environment variable " + found.group(1) + " is not set");
             }
             return Matcher.quoteReplacement(value);
         });

@@ -1,4 +1,7 @@
-/** OpenSSH's client configuration, ssh_config(5), as far as it says where and as whom a host is reached. */
+/**
+ * Parses the parts of OpenSSH's client configuration, ssh_config(5), that determine how to connect and log in to a
+ * host.
+ */
 @NullMarked
 package io.skep.drivers.generic.sshconfig;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Configurations read by us and by {@code ssh -G}: both must say the same of every host. */
+/** Checks that skep and {@code ssh -G} derive the same settings for every host from each configuration. */
 class SameAsSshTest {
 
     private static final List<String> HOSTS = List.of(
@@ -29,10 +29,10 @@ class SameAsSshTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                // Nothing is said.
+                // No settings.
                 "",
                 "# a comment\n\n   # another\n",
-                // The first value counts.
+                // The first value wins.
                 "User ann\nUser bob\nPort 2222\nPort 22\n",
                 "Host alpha\nUser ann\nHost *\nUser bob\nPort 2200\n",
                 "Host *\nUser bob\nHost alpha\nUser ann\nPort 2200\n",
@@ -49,7 +49,7 @@ class SameAsSshTest {
                 "Host alpha\nHostName 192.0.2.1\n",
                 "Host alpha\nHostName %h.Example.ORG\nUser ann\n",
                 "Host alpha\nHostName ten%%percent\n",
-                // Words, quotes, equals signs.
+                // Arguments, quotes, equals signs.
                 "Host=alpha\nUser=ann\nPort = 2222\nHostName\t192.0.2.1\n",
                 "host alpha\nUSER ann\nhOsTnAmE 192.0.2.1\n",
                 "Host \"alpha\" 'beta'\nUser \"ann lee\"\n",
@@ -59,7 +59,7 @@ class SameAsSshTest {
                 "Host alpha\nIdentityFile ~/my\\ keys/id\n",
                 "Host alpha\n\tUser\tann\t\n  Port   2222   \n",
                 "Host alpha\r\nUser ann\r\nPort 2222\r\n",
-                // Keys add up, and one is there only once.
+                // Keys accumulate without duplicates.
                 "Host alpha\nIdentityFile ~/.ssh/one\nIdentityFile ~/.ssh/two\nHost *\nIdentityFile ~/.ssh/three\n",
                 "IdentityFile ~/.ssh/one\nIdentityFile ~/.ssh/one\nIdentityFile /etc/key\n",
                 "Host alpha\nIdentityFile ~/.ssh/id_%h_%r_%p_%n_%d_%u\nCertificateFile ~/.ssh/id-cert.pub\n",
@@ -68,7 +68,7 @@ class SameAsSshTest {
                 "IdentityAgent ~/agent.sock\nIdentityAgent /other\n",
                 "Host alpha\nIdentityAgent /run/%u/%h.sock\nHost *\nIdentityAgent none\n",
                 "Host alpha\nIdentityAgent ${HOME}/agent\nHost beta\nIdentityAgent SSH_AUTH_SOCK\n",
-                // Jumps.
+                // Jump hosts.
                 "Host alpha\nProxyJump bastion\n",
                 "Host alpha\nProxyJump ann@bastion:2222,other\n",
                 "Host alpha\nProxyJump none\nHost *\nProxyJump bastion\n",
@@ -82,7 +82,7 @@ class SameAsSshTest {
                 "Host alpha\nUserKnownHostsFile ~/known_%h_%p_%r_%n\nUser ann\nPort 2222\n",
                 "Host alpha\nUserKnownHostsFile \"${HOME}/known hosts\"\n",
                 "HashKnownHosts yes\nHost alpha\nUser ann\n",
-                // Other keywords do no harm.
+                // Other keywords are ignored.
                 "ServerAliveInterval 30\nForwardAgent yes\nCompression yes\nHost alpha\nUser ann\nLogLevel quiet\n",
                 "Host alpha\nLocalForward 8080 localhost:80\nUser ann\n",
                 // Match.
@@ -104,7 +104,7 @@ class SameAsSshTest {
                 "Include conf.d/?.conf missing conf.d/a.conf\nHost *\nPort 2299\n",
                 "Host gamma-*\nInclude conf.d/*.conf\nHost *\nUser last\n",
             })
-    void both_say_the_same_of_every_host(String text) throws Exception {
+    void agrees_with_ssh_for_every_host(String text) throws Exception {
         Path file = written(text);
         // ssh takes the home directory from the user database.
         LocalUser person =
@@ -139,7 +139,7 @@ class SameAsSshTest {
     }
 
     @Test
-    void what_ssh_refuses_is_refused_here_with_the_same_line() throws Exception {
+    void rejects_what_ssh_rejects_and_reports_the_same_line() throws Exception {
         for (String wrong : List.of("User", "Port none", "Port 70000", "User \"ann", "IdentityFile ~nobody-here/x %")) {
             Path file = written("Host *\n" + wrong + "\n");
 
@@ -156,7 +156,10 @@ class SameAsSshTest {
         }
     }
 
-    /** Included files are named by whole paths, since others start at ~/.ssh. */
+    /**
+     * Writes the configuration and its includes. Includes use absolute paths, because relative ones resolve against
+     * ~/.ssh.
+     */
     private Path written(String text) throws IOException {
         Files.createDirectories(folder.resolve("conf.d"));
         Files.writeString(
@@ -178,7 +181,7 @@ class SameAsSshTest {
                     .start();
         } catch (IOException missing) {
             throw new AssertionError(
-                    "this test compares with ssh; to get it type: apt-get install openssh-client", missing);
+                    "this test requires ssh. Run `apt-get install openssh-client`", missing);
         }
         process.getOutputStream().close();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -195,7 +198,7 @@ class SameAsSshTest {
         return said.getOrDefault(keyword, List.of("")).getFirst();
     }
 
-    /** Where no key is named ssh prints the ones it tries by itself. */
+    /** Compares the identity files. If none is configured, ssh prints its defaults. */
     private static boolean said(List<String> ours, Map<String, List<String>> theirs, String keyword) {
         List<String> printed = theirs.getOrDefault(keyword, List.of());
         return ours.isEmpty() ? printed.contains("~/.ssh/id_ed25519") && printed.size() > 3 : ours.equals(printed);
@@ -219,7 +222,7 @@ class SameAsSshTest {
                         .toList();
     }
 
-    /** Where none is named ssh prints the usual ones. */
+    /** Formats the known_hosts files as ssh does, which prints its defaults if none is configured. */
     private static String knownHosts(SshHostConfig ours, LocalUser person) {
         Path usual = person.home().resolve(".ssh/known_hosts");
         List<Path> files = ours.knownHosts().isEmpty() ? List.of(usual, Path.of(usual + "2")) : ours.knownHosts();

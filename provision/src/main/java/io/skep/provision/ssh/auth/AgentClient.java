@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Talks to an SSH agent at its unix socket: lists its keys and has it sign. Private keys never leave the agent. One connection per request.
- * The protocol is draft-ietf-sshm-ssh-agent.
+ * A client for an SSH agent's Unix socket (draft-ietf-sshm-ssh-agent) that lists keys and requests signatures. Private
+ * keys never leave the agent. Each request uses a new connection.
  */
 record AgentClient(Path socket) {
 
-    /** A key the agent holds: its public half in wire form, and its comment. */
+    /** A key in the agent: its public key in wire format, and its comment. */
     static final class Identity {
         private final byte[] blob;
         private final String comment;
@@ -36,7 +36,7 @@ record AgentClient(Path socket) {
             return comment;
         }
 
-        /** The key's type, the first string of its wire form: {@code ssh-ed25519}. */
+        /** Returns the key type, such as {@code ssh-ed25519}, which is the first string of the wire format. */
         String type() {
             return new String(string(ByteBuffer.wrap(blob)), StandardCharsets.US_ASCII);
         }
@@ -48,7 +48,7 @@ record AgentClient(Path socket) {
     private static final byte SIGN_RESPONSE = 14;
     private static final int LARGEST_ANSWER = 1 << 20;
 
-    /** The keys the agent holds, in its order. */
+    /** Returns the agent's keys in the agent's order. */
     List<Identity> identities() throws IOException {
         ByteBuffer answer = ask(IDENTITIES_ANSWER, ByteBuffer.wrap(new byte[] {REQUEST_IDENTITIES}));
         int count = answer.getInt();
@@ -60,7 +60,10 @@ record AgentClient(Path socket) {
         return identities;
     }
 
-    /** The agent's signature over {@code data}, in wire form; {@code flags} 2 or 4 ask for rsa-sha2-256 or -512. */
+    /**
+     * Returns the agent's signature of {@code data} in wire format. {@code flags} 2 requests rsa-sha2-256, and 4
+     * requests rsa-sha2-512.
+     */
     byte[] sign(Identity identity, byte[] data, int flags) throws IOException {
         ByteBuffer request = ByteBuffer.allocate(1 + 4 + identity.blob().length + 4 + data.length + 4);
         request.put(SIGN_REQUEST).putInt(identity.blob().length).put(identity.blob());
@@ -79,7 +82,7 @@ record AgentClient(Path socket) {
             DataInputStream in = new DataInputStream(Channels.newInputStream(channel));
             int length = in.readInt();
             if (length < 1 || length > LARGEST_ANSWER) {
-                throw new IOException("the SSH agent at " + socket + " answered with " + length + " bytes");
+                throw new IOException("the SSH agent at " + socket + " sent a response with an invalid length of " + length + " bytes");
             }
             ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(length));
             if (answer.remaining() != length || answer.get() != wanted) {

@@ -3,7 +3,7 @@ package io.skep.provision.ssh.auth;
 import java.io.IOException;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 
-/** Logging in with one key, or one certificate, that an SSH agent holds: it makes the signature. */
+/** Authenticates with one key or certificate in an SSH agent, which produces the signature. */
 record AgentKey(AgentClient agent, AgentClient.Identity identity) {
 
     private static final int SIGN_WITH_SHA256 = 2;
@@ -16,11 +16,14 @@ record AgentKey(AgentClient agent, AgentClient.Identity identity) {
         try {
             return agent.sign(identity, data, rsa() ? SIGN_WITH_SHA256 : 0);
         } catch (IOException refused) {
-            throw new IOException("the SSH agent did not sign with " + identity.comment(), refused);
+            throw new IOException("the SSH agent failed to sign with " + identity.comment(), refused);
         }
     }
 
-    /** RSA keys bear the name of their old signature, which hashes with SHA-1. */
+    /**
+     * Returns the signature algorithm. The RSA key type is named after its legacy SHA-1 signature, so it maps to the
+     * SHA-256 variant.
+     */
     private String algorithm() {
         return identity.type().replaceFirst("^ssh-rsa", "rsa-sha2-256");
     }

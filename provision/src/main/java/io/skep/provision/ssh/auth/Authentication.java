@@ -17,8 +17,8 @@ import net.schmizz.sshj.userauth.method.AuthMethod;
 import net.schmizz.sshj.userauth.method.AuthNone;
 
 /**
- * One attempt to log in. A server disconnects after a few refused keys (MaxAuthTries), so the attempt may continue on another connection.
- * Used by one thread.
+ * One attempt to log in. A server disconnects after a few rejected keys (MaxAuthTries), so the attempt may continue on
+ * another connection. Not thread-safe.
  */
 public final class Authentication {
 
@@ -52,7 +52,7 @@ public final class Authentication {
         connections++;
         disconnected = Optional.empty();
         tooMany = false;
-        // As ssh does: the answer lists the methods that the server allows.
+        // Like ssh, start with the "none" method: the response lists the methods that the server allows.
         if (accepts(client, new AuthNone())) {
             return true;
         }
@@ -80,18 +80,18 @@ public final class Authentication {
         return false;
     }
 
-    /** Whether another connection should offer the remaining credentials. A password is never sent twice. */
+    /** Returns whether another connection should offer the remaining credentials. A password is never sent twice. */
     public boolean continues() {
         return tooMany && !passwordOffered && !remaining.isEmpty() && connections < MOST_CONNECTIONS;
     }
 
-    /** The error after {@link #on} has returned false. */
+    /** Returns the error to throw after {@link #on} has returned false. */
     public LoginRejectedException refusal(String place) {
         List<String> parts = new ArrayList<>();
         parts.add(cause());
         parts.addAll(problems);
         if (!banner.isBlank()) {
-            parts.add("the host said: " + banner.strip());
+            parts.add("server banner: " + banner.strip());
         }
         return new LoginRejectedException("cannot log in to " + place + ": " + String.join("; ", parts), connections);
     }
@@ -109,14 +109,18 @@ public final class Authentication {
         }
     }
 
-    /** SSHJ reports a disconnect, a timeout and a failed signature as causes of a refusal. */
+    /**
+     * Records why a method failed. SSHJ reports a disconnect, a timeout and a failed signature as causes of a
+     * rejection.
+     */
     private void examine(UserAuthException refused) throws IOException {
         for (Throwable cause = refused.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof TransportException lost) {
                 String reason = String.valueOf(lost.getMessage());
                 boolean deliberate = lost.getDisconnectReason() != DisconnectReason.UNKNOWN
                         && lost.getDisconnectReason() != DisconnectReason.CONNECTION_LOST;
-                // sshd drops an account that PAM denies without a word, so after any credential this is a refusal.
+                // sshd silently drops an account that PAM denies, so a disconnect after any credential counts as a
+                // rejection.
                 if (!deliberate && offered.isEmpty() && banner.isBlank()) {
                     throw lost;
                 }
@@ -125,7 +129,7 @@ public final class Authentication {
                 return;
             }
             if (cause instanceof TimeoutException) {
-                disconnected = Optional.of("no answer in time");
+                disconnected = Optional.of("timed out");
                 return;
             }
             if (cause instanceof IOException && !(cause instanceof SSHException)) {
@@ -139,12 +143,10 @@ public final class Authentication {
         String methods = String.join(", ", allowed);
         String tried = String.join(" or ", offered);
         if (tooMany && !passwordOffered && !remaining.isEmpty()) {
-            return "the server disconnected after too many refused keys (MaxAuthTries), before all were offered to "
-                    + user + "; check user, and set key in the driver block to the right key or its .pub file";
+            return "the server disconnected after too many rejected keys (MaxAuthTries), before all keys were tried for " + user + "; check user in the driver block, and set key to the correct key or its .pub file";
         }
         if (disconnected.isPresent() && !tooMany) {
-            return "the login of " + user + " was cut off (" + disconnected.get()
-                    + "); the account may be expired or denied by PAM, see the log of sshd on the host";
+            return "the server aborted the login of " + user + " (" + disconnected.get() + "); the account may be expired or denied by PAM; check the sshd log on the host";
         }
         if (partial && !allowed.contains(KEYS) && !passwordOffered) {
             return "the server accepts the key of " + user + " but also requires " + methods
@@ -158,7 +160,7 @@ public final class Authentication {
                             + "; set password = var.NAME in the driver block"
                     : noPasswords + "; set key in the driver block";
         }
-        String refused = user + " may not come in with " + tried + "; ";
+        String refused = "authentication failed for " + user + " with " + tried + "; ";
         if (!keyOffered) {
             return refused + "check user and password in the driver block"
                     + (user.equals("root") ? ", and PermitRootLogin on the host" : "");

@@ -17,8 +17,8 @@ import net.schmizz.sshj.signature.Signature;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 
 /**
- * Logging in with a key file and an OpenSSH certificate for it (PROTOCOL.certkeys). SSHJ would sign with SHA-1 for an RSA certificate, so the
- * signature is ours; the certificate goes to the server as it stands in its file.
+ * Authenticates with a key file and its OpenSSH certificate (PROTOCOL.certkeys). This class signs by itself because
+ * SSHJ would use SHA-1 for an RSA certificate. The certificate is sent exactly as it is in the file.
  */
 final class CertifiedKey {
 
@@ -40,22 +40,26 @@ final class CertifiedKey {
         this.key = key;
     }
 
-    /** Reads a certificate's file; fails where it holds none that this kind of key signs for. */
+    /**
+     * Reads a certificate file.
+     *
+     * @throws IOException if the file does not contain a certificate of a supported type
+     */
     static CertifiedKey read(Path certificate, PrivateKey key) throws IOException {
         String[] words = Files.readString(certificate).strip().split("\\s+", 3);
         if (words.length < 2 || !words[0].endsWith(CERTIFICATE)) {
-            throw new IOException("it holds no OpenSSH certificate");
+            throw new IOException("it does not contain an OpenSSH certificate");
         }
         byte[] blob;
         try {
             blob = Base64.getDecoder().decode(words[1]);
         } catch (IllegalArgumentException broken) {
-            throw new IOException("its second word is not base64", broken);
+            throw new IOException("its second field is not valid base64", broken);
         }
-        // RSA keys bear the name of their old signature, which hashes with SHA-1.
+        // The RSA key type is named after its legacy SHA-1 signature, so it maps to the SHA-512 variant.
         String algorithm = type(blob).replaceFirst("^ssh-rsa", "rsa-sha2-512").replace(CERTIFICATE, "");
         if (SIGNATURES.stream().noneMatch(each -> each.getName().equals(algorithm))) {
-            throw new IOException("nothing signs for a certificate of the type " + words[0]);
+            throw new IOException("certificate type " + words[0] + " is not supported");
         }
         return new CertifiedKey(algorithm, blob, key);
     }
@@ -75,7 +79,7 @@ final class CertifiedKey {
                     .putBytes(signature.encode(signature.sign()))
                     .getCompactData();
         } catch (SSHRuntimeException other) {
-            throw new IOException("the key is not the one that the certificate is for", other);
+            throw new IOException("the key does not match the certificate", other);
         }
     }
 
@@ -83,7 +87,7 @@ final class CertifiedKey {
         ByteBuffer buffer = ByteBuffer.wrap(blob);
         int length = blob.length < 4 ? -1 : buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {
-            throw new IOException("its certificate is cut off");
+            throw new IOException("the certificate is truncated");
         }
         byte[] type = new byte[length];
         buffer.get(type);

@@ -7,8 +7,8 @@ import net.schmizz.sshj.common.SecurityUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets SSHJ use the JDK's own elliptic curves: it asks for {@code ECDSA} keys, which the JDK calls {@code EC}. So the large BouncyCastle
- * provider need not be loaded at every start.
+ * A security provider that lets SSHJ use the JDK's elliptic curves: SSHJ requests {@code ECDSA} keys, which the JDK
+ * calls {@code EC}. This avoids loading the large BouncyCastle provider on every start.
  */
 final class EllipticCurveNames extends Provider {
     private static final long serialVersionUID = 1L;
@@ -18,16 +18,16 @@ final class EllipticCurveNames extends Provider {
     }
 
     private EllipticCurveNames() {
-        super("SkepEllipticCurveNames", "1", "ECDSA keys by the JDK's EC");
+        super("SkepEllipticCurveNames", "1", "Maps ECDSA keys to the JDK's EC implementation");
         for (String service : new String[] {"KeyFactory", "KeyPairGenerator"}) {
             putService(new Alias(this, service));
         }
     }
 
-    /** Prepares SSHJ; called before any of its classes is used, any number of times. */
+    /** Registers the provider. Call this before using any SSHJ class. Idempotent. */
     static void prepare() {
         if (!Once.DONE) {
-            throw new IllegalStateException("SSHJ was not prepared");
+            throw new IllegalStateException("the ECDSA provider for SSHJ was not registered");
         }
     }
 
@@ -46,7 +46,7 @@ final class EllipticCurveNames extends Provider {
         public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
             Provider elliptic = Security.getProvider("SunEC");
             if (elliptic == null) {
-                throw new NoSuchAlgorithmException("this Java has no elliptic curves (provider SunEC)");
+                throw new NoSuchAlgorithmException("this Java runtime does not support elliptic curves (provider SunEC is missing)");
             }
             return elliptic.getService(getType(), "EC").newInstance(parameter);
         }

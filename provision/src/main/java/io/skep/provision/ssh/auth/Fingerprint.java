@@ -4,22 +4,22 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** The SHA-256 fingerprint of a public key, written as {@code ssh-keygen -l} writes it. */
+/** Computes and compares SHA-256 fingerprints of public keys, in the format of {@code ssh-keygen -l}. */
 final class Fingerprint {
 
     private Fingerprint() {}
 
-    /** {@code SHA256:...} of a key in its wire form (RFC 4253, section 6.6). */
+    /** Returns the {@code SHA256:...} fingerprint of a key in wire format (RFC 4253, section 6.6). */
     static String of(byte[] blob) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(blob);
             return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
         }
     }
 
-    /** Whether two fingerprints are the same, with or without the {@code SHA256:} in front and padding behind. */
+    /** Returns whether two fingerprints are equal, ignoring the {@code SHA256:} prefix and base64 padding. */
     static boolean same(String one, String other) {
         return bare(one).equals(bare(other));
     }

@@ -5,34 +5,33 @@ import java.util.Optional;
 import net.schmizz.sshj.common.Buffer;
 
 /**
- * A certificate a host shows (PROTOCOL.certkeys). That its authority signed it, and that its time and its names are right, SSHJ has checked
- * before it asks us; what OpenSSH checks besides is checked here.
+ * An OpenSSH certificate presented by a host (PROTOCOL.certkeys). SSHJ has already verified the CA's signature, the
+ * validity period and the principals. This class performs the remaining checks that OpenSSH does.
  */
 record HostCertificate(Certificate<?> certificate) {
 
     private static final long FOR_HOSTS = 2;
 
-    /** The fingerprint of the authority that signed it. */
+    /** Returns the fingerprint of the CA that signed the certificate. */
     String authority() {
         return Fingerprint.of(certificate.getSignatureKey());
     }
 
-    /** What is wrong with it; empty where nothing is. */
+    /** Returns why the certificate is unacceptable, or empty if it is acceptable. */
     Optional<String> fault() {
         if (certificate.getType() != FOR_HOSTS) {
-            return Optional.of("it is a user's");
+            return Optional.of("it is a user certificate");
         } else if (certificate.getValidPrincipals().isEmpty()) {
-            return Optional.of("it names no host");
+            return Optional.of("it lists no host names");
         } else if (!certificate.getCritOptions().isEmpty()) {
-            return Optional.of("it has options that are not known: "
-                    + String.join(", ", certificate.getCritOptions().keySet()));
+            return Optional.of("it has unsupported critical options: " + String.join(", ", certificate.getCritOptions().keySet()));
         }
         return signedWithSha1() ? Optional.of("it is signed with SHA-1") : Optional.empty();
     }
 
     private boolean signedWithSha1() {
         try {
-            return !SafeAlgorithms.strong(new Buffer.PlainBuffer(certificate.getSignature()).readString());
+            return !SafeAlgorithms.isStrong(new Buffer.PlainBuffer(certificate.getSignature()).readString());
         } catch (Buffer.BufferException unreadable) {
             return true;
         }

@@ -22,15 +22,19 @@ import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 
 /**
- * Decides whether a host's key is the one we know, for one attempt to connect, and remembers why not. There is no way to accept any key.
- * Called by SSHJ's reading thread; read by the connecting thread after the attempt has ended.
+ * Verifies a host's key for one connection attempt and records why it was rejected. Verification cannot be disabled.
+ *
+ * <p>SSHJ's reader thread calls the verifier; the connecting thread reads the result after the attempt has ended.
  */
 public final class HostKeyCheck implements HostKeyVerifier {
 
-    /** A key we would accept, and where we know it from. */
+    /** A known key and the location that it came from. */
     private record Known(String fingerprint, Optional<String> type, String place, KnownHostsFile.Mark mark) {}
 
-    /** The last one counts only where weak algorithms are allowed: what is not agreed to anyway is left out later. */
+    /**
+     * The last entry takes effect only if legacy algorithms are allowed, because disabled algorithms are filtered out
+     * later.
+     */
     private static final List<String> RSA = List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
 
     private static final List<String> CERTIFIED = List.of(
@@ -45,7 +49,9 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private final Set<String> algorithms = new LinkedHashSet<>();
     private volatile Optional<String> refusal = Optional.empty();
 
-    /** A check for one host; {@code only} narrows the algorithms the host may prove itself with, unless it is empty. */
+    /**
+     * Creates a verifier for one host. If {@code allowedAlgorithms} is not empty, it restricts the host key algorithms.
+     */
     public HostKeyCheck(String host, Endpoint endpoint, List<String> only) {
         this.host = host;
         this.endpoint = endpoint;
@@ -62,7 +68,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
         }
     }
 
-    /** Why the host's key was refused, in words for people; empty where it was not. */
+    /** Returns a user-facing message that explains why the host's key was rejected, or empty if it was not. */
     public Optional<String> refusal() {
         return refusal;
     }
@@ -98,12 +104,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
     }
 
     private String words(HostCertificate certificate) {
-        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port()
-                + ") is not taken: "
-                + certificate
-                        .fault()
-                        .orElseGet(() -> "it is signed by " + certificate.authority()
-                                + ", which is none of the authorities of " + places());
+        return "the host certificate of " + host + " (" + endpoint.address() + ":" + endpoint.port() + ") was rejected: " + certificate.fault().orElseGet(() -> "it is signed by " + certificate.authority() + ", which is not a CA listed in " + places());
     }
 
     private String words(String type, String offered, boolean revoked) {
@@ -113,15 +114,9 @@ public final class HostKeyCheck implements HostKeyVerifier {
             return "the host key of " + where + " is marked as revoked in " + places() + ": " + print;
         }
         if (known.isEmpty()) {
-            return "the host key of " + where + " is not known: " + source() + " has no line for it; the host offered "
-                    + print
-                    + ". Compare this with the host's own (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub there)"
-                    + " and when it is the same, " + remedy(offered);
+            return "the host key of " + where + " is not known: " + source() + " has no entry for it. The host offered " + print + ". Compare this with the output of `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the host." + " If they match, " + remedy(offered);
         }
-        return "the host key of " + where + " has changed: expected " + expected() + " from " + places()
-                + ", but the host offered " + print
-                + ". Either the host was installed anew or someone is in between. Nothing was sent to it. When you know"
-                + " why it changed, " + remedy(offered);
+        return "the host key of " + where + " has changed: expected " + expected() + " from " + places() + ", but the host offered " + print + ". Either the host was reinstalled or the connection is being intercepted. Nothing was sent to it." + " If the change is expected, " + remedy(offered);
     }
 
     private String expected() {
@@ -136,7 +131,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private String source() {
         return switch (endpoint.trust()) {
             case HostTrust.KnownHosts(Path file) -> file.toString();
-            case HostTrust.PublicKey _ -> "the recorded host key";
+            case HostTrust.PublicKey _ -> "the stored host key";
             case HostTrust.Fingerprint _ -> "the topology";
         };
     }
@@ -149,7 +144,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
                 "set host_fingerprint = \"" + offered + "\" in the driver block, or point known_hosts or"
                         + " UserKnownHostsFile to a regular file: " + file + " cannot store keys";
             case HostTrust.KnownHosts(Path file)
-            when endpoint.via().isPresent() -> "write its line for " + name + " into " + file;
+            when endpoint.via().isPresent() -> "add the host key of " + name + " to " + file;
             case HostTrust.KnownHosts(Path file) -> {
                 String quoted = Command.quoted(List.of(file.toString()));
                 yield "run: " + (known.isEmpty() ? "" : "ssh-keygen -f " + quoted + " -R '" + name + "'; ")
@@ -158,7 +153,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
             case HostTrust.PublicKey _ ->
                 "correct host_key in the topology. If the topology has none, skep generated the key with the host; run:"
                         + " skep apply -replace=host." + host;
-            case HostTrust.Fingerprint _ -> "write the new fingerprint in the topology";
+            case HostTrust.Fingerprint _ -> "update host_fingerprint in the topology";
         };
     }
 
@@ -174,7 +169,7 @@ public final class HostKeyCheck implements HostKeyVerifier {
     private static Known fromLine(String line) {
         String[] words = line.strip().split("\\s+", 3);
         if (words.length < 2) {
-            throw new IllegalArgumentException("a host key is written as: ssh-ed25519 AAAA...");
+            throw new IllegalArgumentException("a host key must have the format: ssh-ed25519 AAAA...");
         }
         byte[] blob = Base64.getDecoder().decode(words[1]);
         return new Known(Fingerprint.of(blob), Optional.of(words[0]), "its host_key", Mark.HOST);

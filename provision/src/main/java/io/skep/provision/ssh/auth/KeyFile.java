@@ -12,24 +12,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.schmizz.sshj.common.Buffer;
 
-/** What can be learned from a key file without its passphrase. */
+/** Inspects an SSH key file without needing its passphrase. */
 record KeyFile(Path path) {
 
     private static final Pattern PUBLIC = Pattern.compile("\\s*(?:ssh|ecdsa|sk)-\\S+\\s+([A-Za-z0-9+/]+=*)");
     private static final Pattern PRIVATE = Pattern.compile("-----BEGIN OPENSSH PRIVATE KEY-----([^-]+)-----END");
     private static final String MAGIC = "openssh-key-v1\0";
 
-    /** Whether the file holds a public key or a certificate instead of a private key. */
+    /** Returns whether the file holds a public key or a certificate instead of a private key. */
     boolean isPublic() {
         return PUBLIC.matcher(text(path)).lookingAt();
     }
 
-    /** Whether the private key lives on a FIDO token, so that only an agent can sign with it. */
+    /** Returns whether the private key is on a FIDO token, so that only an agent can sign with it. */
     boolean isOnToken() {
         return publicKey().filter(key -> latin(key).startsWith("sk-", 4)).isPresent();
     }
 
-    /** Whether a key or certificate in wire form is for this key. A certificate contains the key's fields, without its type. */
+    /**
+     * Returns whether a key or certificate in wire format belongs to this key. A certificate contains the key's fields
+     * without its type.
+     */
     boolean matches(byte[] blob) {
         return publicKey()
                 .filter(key -> key.length > 4 && 4 + Byte.toUnsignedInt(key[3]) < key.length)
@@ -38,7 +41,7 @@ record KeyFile(Path path) {
                 .isPresent();
     }
 
-    /** The public key in wire form, from the file itself or from the {@code .pub} file beside it. */
+    /** Returns the public key in wire format, from the file itself or from the {@code .pub} file next to it. */
     Optional<byte[]> publicKey() {
         String text = text(path);
         try {
@@ -54,7 +57,10 @@ record KeyFile(Path path) {
         }
     }
 
-    /** OpenSSH stores the public key in clear, after the cipher, the KDF, its options and the number of keys (PROTOCOL.key). */
+    /**
+     * Extracts the public key, which OpenSSH stores unencrypted after the cipher, the KDF, its options and the number
+     * of keys (PROTOCOL.key).
+     */
     private static byte[] header(byte[] content) throws Buffer.BufferException {
         Buffer.PlainBuffer buffer = new Buffer.PlainBuffer(content);
         buffer.readRawBytes(new byte[MAGIC.length()]);

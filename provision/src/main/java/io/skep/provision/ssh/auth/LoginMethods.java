@@ -37,10 +37,10 @@ public final class LoginMethods {
     record Offer(String description, Supplier<AuthMethod> method) {}
 
     /**
-     * Where this machine's user keeps keys.
+     * The locations of the local user's keys.
      *
      * @param agent the socket in {@code SSH_AUTH_SOCK}
-     * @param home the directory that holds {@code .ssh}
+     * @param home the directory that contains {@code .ssh}
      */
     public record UserKeys(Optional<Path> agent, Optional<Path> home) {}
 
@@ -77,7 +77,7 @@ public final class LoginMethods {
         return List.copyOf(offers);
     }
 
-    /** Why some credentials are not offered. */
+    /** Returns the reasons why some credentials are not offered. */
     List<String> problems() {
         return List.copyOf(problems);
     }
@@ -109,8 +109,8 @@ public final class LoginMethods {
         }
         if (credentials.password().isPresent()) {
             String password = revealed(credentials.password().get(), "password of " + endpoint.user());
-            offers.add(new Offer("the password given", () -> PasswordResponder.direct(password)));
-            offers.add(new Offer("the password given", () -> PasswordResponder.interactive(password)));
+            offers.add(new Offer("the configured password", () -> PasswordResponder.direct(password)));
+            offers.add(new Offer("the configured password", () -> PasswordResponder.interactive(password)));
         }
         if (offers.isEmpty()) {
             throw failure(String.join("; ", problems)
@@ -144,7 +144,7 @@ public final class LoginMethods {
             addKey(file, pair.get());
             return;
         }
-        // An encrypted PEM file does not reveal its public key, so any key of the agent may be the one.
+        // An encrypted PEM file does not reveal its public key, so any key in the agent may match it.
         boolean unidentified = Files.isReadable(file.path()) && file.publicKey().isEmpty();
         List<AgentKey> held = agentKeys().stream()
                 .filter(key -> unidentified || file.matches(key.identity().blob()))
@@ -172,8 +172,7 @@ public final class LoginMethods {
             try {
                 addCertificate(file, named.get(), pair.getPrivate());
             } catch (IOException unreadable) {
-                throw failure("the certificate " + named.get() + " cannot be used: "
-                        + (Files.exists(named.get()) ? unreadable.getMessage() : "there is no such file"));
+                throw failure("the certificate " + named.get() + " cannot be used: " + (Files.exists(named.get()) ? unreadable.getMessage() : "the file does not exist"));
             }
         }
         Path beside = Path.of(file.path() + "-cert.pub");
@@ -193,11 +192,11 @@ public final class LoginMethods {
                 || new KeyFile(certificate).publicKey().filter(file::matches).isPresent()) {
             offers.add(new Offer("the certificate " + certificate, certified::login));
         } else {
-            problems.add("the certificate " + certificate + " is not for the key " + file.path());
+            problems.add("the certificate " + certificate + " does not match the key " + file.path());
         }
     }
 
-    /** Decrypts now, so that a wrong passphrase is not mistaken for a refused key. */
+    /** Loads and decrypts a key up front, so that a wrong passphrase is not mistaken for a rejected key. */
     private Optional<KeyPairWrapper> load(KeyFile file) throws RemoteException {
         if (!Files.isReadable(file.path()) || file.isPublic() || file.isOnToken()) {
             return Optional.empty();
@@ -208,14 +207,14 @@ public final class LoginMethods {
                     ? client.loadKeys(
                             location,
                             PasswordUtils.createOneOff(
-                                    revealed(credentials.passphrase().get(), "passphrase of its key")
+                                    revealed(credentials.passphrase().get(), "passphrase of the key")
                                             .toCharArray()))
                     : client.loadKeys(location);
             PrivateKey secret = key.getPrivate();
             PublicKey open = key.getPublic();
             return Optional.of(new KeyPairWrapper(open instanceof Certificate<?> own ? own.getKey() : open, secret));
         } catch (IOException | RuntimeException unreadable) {
-            // The cause may quote what it tried to decrypt, so whyUnusable reports it instead.
+            // The exception may quote key material, so describeUnusableKey reports the failure instead.
             return Optional.empty();
         }
     }
@@ -223,7 +222,7 @@ public final class LoginMethods {
     private String whyUnusable(KeyFile file) {
         Path path = file.path();
         if (!Files.isReadable(path)) {
-            return "there is no readable key file " + path;
+            return "the key file " + path + " does not exist or is not readable";
         }
         String agent = agentProblem.isEmpty() ? "the SSH agent does not hold it" : agentProblem;
         if (file.isPublic()) {
@@ -233,11 +232,7 @@ public final class LoginMethods {
         if (file.isOnToken()) {
             return "the key " + path + " is on a security key, and " + agent + "; run: ssh-add " + path;
         }
-        return "the key file " + path
-                + (credentials.passphrase().isPresent()
-                        ? " cannot be read with the passphrase given for it"
-                        : " cannot be read; when a passphrase protects it, run ssh-add " + path + " (" + agent
-                                + "), or set passphrase = var.NAME in the driver block");
+        return "the key file " + path + (credentials.passphrase().isPresent() ? " cannot be read with the configured passphrase" : " cannot be read; if it has a passphrase, run `ssh-add " + path + "` (" + agent + "), or set passphrase = var.NAME in the driver block");
     }
 
     /** Queries the agent once, and only if it is needed. */
@@ -251,16 +246,16 @@ public final class LoginMethods {
     private List<AgentKey> queryAgent() {
         Optional<Path> socket = credentials.agent().or(user::agent);
         if (socket.isEmpty()) {
-            agentProblem = "there is no SSH agent: SSH_AUTH_SOCK is not set";
+            agentProblem = "no SSH agent is available: SSH_AUTH_SOCK is not set";
             return List.of();
         }
         AgentClient agent = new AgentClient(socket.get());
         try {
             List<AgentClient.Identity> identities = agent.identities();
-            agentProblem = identities.isEmpty() ? "the SSH agent holds no key" : "";
+            agentProblem = identities.isEmpty() ? "the SSH agent has no keys" : "";
             return identities.stream().map(each -> new AgentKey(agent, each)).toList();
         } catch (IOException failed) {
-            agentProblem = "the SSH agent at " + socket.get() + " does not answer: " + failed.getMessage();
+            agentProblem = "the SSH agent at " + socket.get() + " does not respond: " + failed.getMessage();
             return List.of();
         }
     }
@@ -269,7 +264,7 @@ public final class LoginMethods {
         if (Values.revealed(secret) instanceof Text(String text)) {
             return text;
         }
-        throw failure("the " + what + " is not known here");
+        throw failure("the " + what + " is not available");
     }
 
     private RemoteException failure(String why) {

@@ -2,7 +2,10 @@ package io.skep.provision.ssh.auth;
 
 import io.skep.plans.remote.RemoteException;
 
-/** The host answered and proved itself, but did not let us in. While a host boots its keys may not be in place yet. */
+/**
+ * Thrown when a host passes host key verification but rejects the login. A booting host may not have installed its
+ * authorized keys yet.
+ */
 public final class LoginRejectedException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
@@ -13,13 +16,13 @@ public final class LoginRejectedException extends RemoteException {
         this.connections = connections;
     }
 
-    /** The refusal of a jump, as seen from a host behind it. That host has refused nothing. */
+    /** Wraps a jump host's rejection for a host behind it. The target host itself has rejected no connections. */
     public LoginRejectedException(String message, LoginRejectedException cause) {
         super(message, false, cause);
         this.connections = 0;
     }
 
-    /** How many connections the host refused in this attempt. */
+    /** Returns how many connections the host rejected in this attempt. */
     public int connections() {
         return connections;
     }

@@ -9,8 +9,8 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
 import net.schmizz.sshj.userauth.password.Resource;
 
 /**
- * A password, told where the server asks for one: at once, or in answer to a question whose answer is not shown (RFC 4256). It is told once
- * only, so that a wrong one does not lock the account.
+ * Supplies a password to the server, either directly or in response to a keyboard-interactive prompt without echo (RFC
+ * 4256). The password is sent only once, so that a wrong one does not lock the account.
  */
 final class PasswordResponder implements ChallengeResponseProvider {
 
@@ -21,12 +21,12 @@ final class PasswordResponder implements ChallengeResponseProvider {
         this.password = password;
     }
 
-    /** The method {@code password}. */
+    /** Returns the {@code password} authentication method. */
     static AuthMethod direct(String password) {
         return new AuthPassword(PasswordUtils.createOneOff(password.toCharArray()));
     }
 
-    /** The method {@code keyboard-interactive}. */
+    /** Returns the {@code keyboard-interactive} authentication method. */
     static AuthMethod interactive(String password) {
         return new AuthKeyboardInteractive(new PasswordResponder(password));
     }
@@ -37,9 +37,9 @@ final class PasswordResponder implements ChallengeResponseProvider {
     }
 
     @Override
-    @SuppressWarnings("rawtypes") // SSHJ declares it so
+    @SuppressWarnings("rawtypes") // SSHJ declares the raw type.
     public void init(Resource resource, String name, String instruction) {
-        // What a server says around its questions is for people.
+        // The name and instruction are meant for interactive users.
     }
 
     @Override

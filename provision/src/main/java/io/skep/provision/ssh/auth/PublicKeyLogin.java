@@ -9,12 +9,12 @@ import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 
 /**
- * Logging in with a public key or a certificate in whatever wire form it has, the signature being made elsewhere: public key
- * authentication (RFC 4252, section 7).
+ * Public key authentication (RFC 4252, section 7) for any key or certificate in wire format, with signing delegated to
+ * a {@link Signer}.
  */
 final class PublicKeyLogin extends AbstractAuthMethod {
 
-    /** Makes a signature in wire form: the name of its algorithm and the signature itself. */
+    /** Produces a signature in wire format: the algorithm name followed by the signature. */
     @FunctionalInterface
     interface Signer {
         byte[] sign(byte[] data) throws IOException;
@@ -25,8 +25,10 @@ final class PublicKeyLogin extends AbstractAuthMethod {
     private final Signer signer;
 
     /**
-     * @param algorithm as the server is told it, {@code rsa-sha2-512-cert-v01@openssh.com}
-     * @param blob the public key or certificate in wire form
+     * Creates the authentication method.
+     *
+     * @param algorithm the name sent to the server, such as {@code rsa-sha2-512-cert-v01@openssh.com}
+     * @param blob the public key or certificate in wire format
      */
     PublicKeyLogin(String algorithm, byte[] blob, Signer signer) {
         super("publickey");

@@ -6,7 +6,9 @@ import java.util.Locale;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.common.Factory;
 
-/** What we agree to encrypt and sign with: SSHJ's list without SHA-1, MD5, CBC, RC4, DSA and one-kilobit groups. */
+/**
+ * Selects the SSH algorithms that skep offers: SSHJ's defaults without SHA-1, MD5, CBC, RC4, DSA and 1024-bit groups.
+ */
 public final class SafeAlgorithms {
 
     private static final List<String> WEAK = List.of(
@@ -25,7 +27,10 @@ public final class SafeAlgorithms {
         return config;
     }
 
-    /** The same with SSHJ's whole list behind it: what is weak is agreed to only where there is nothing better. */
+    /**
+     * Returns a configuration with all of SSHJ's algorithms, weak ones last, so that these are negotiated only if
+     * nothing better is available.
+     */
     public static DefaultConfig withLegacy() {
         EllipticCurveNames.prepare();
         DefaultConfig all = new DefaultConfig();
@@ -39,16 +44,16 @@ public final class SafeAlgorithms {
 
     private static <T> List<Factory.Named<T>> weakLast(List<Factory.Named<T>> factories) {
         List<Factory.Named<T>> sorted = new ArrayList<>(strong(factories));
-        factories.stream().filter(each -> !strong(each.getName())).forEach(sorted::add);
+        factories.stream().filter(each -> !isStrong(each.getName())).forEach(sorted::add);
         return sorted;
     }
 
     private static <T> List<Factory.Named<T>> strong(List<Factory.Named<T>> factories) {
-        return factories.stream().filter(each -> strong(each.getName())).toList();
+        return factories.stream().filter(each -> isStrong(each.getName())).toList();
     }
 
-    /** Whether an algorithm's name is none of the weak ones; {@code ssh-rsa} signs with SHA-1. */
-    public static boolean strong(String name) {
+    /** Returns whether the named algorithm is not a weak one. {@code ssh-rsa} is weak because it signs with SHA-1. */
+    public static boolean isStrong(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return WEAK.stream().noneMatch(lower::contains) && !lower.startsWith("ssh-rsa");
     }

@@ -9,33 +9,33 @@ import java.net.UnknownHostException;
 import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
 
-/** Says why a host cannot be reached, and whether trying again may help. */
+/** Translates connection failures into user-facing errors and decides whether they are retryable. */
 final class ConnectFailures {
 
     private ConnectFailures() {}
 
-    /** The error for a failed attempt; {@code place} is {@code bravo (10.0.0.2:22)}. */
+    /** Returns the error for a failed attempt. {@code target} has the form {@code bravo (10.0.0.2:22)}. */
     static RemoteException because(String place, IOException failed) {
         return new RemoteException("cannot reach " + place + ": " + words(failed), retryable(failed), failed);
     }
 
     private static String words(IOException failed) {
         return switch (failed) {
-            case NoRouteToHostException _ -> "no route to host; is the address right and the machine switched on?";
+            case NoRouteToHostException _ -> "no route to host; check that the address is correct and the machine is running";
             case ConnectException refused
             when text(refused).contains("refused") ->
-                "connection refused; is the host up, and does its SSH server listen on this port?";
-            case SocketTimeoutException _ -> "no answer; is the address right, and does the firewall let SSH through?";
-            case UnknownHostException _ -> "no such name in DNS; write its address in the driver block";
+                "connection refused; check that the host is running and its SSH server listens on this port";
+            case SocketTimeoutException _ -> "connection timed out; check that the address is correct and the firewall allows SSH";
+            case UnknownHostException _ -> "the host name does not resolve; set address to an IP address in the driver block";
             case SSHException settled
             when text(settled).contains("settlement") ->
                 "its SSH server has no algorithm in common with skep: " + text(settled);
             case SSHException certificate
             when text(certificate).contains("certificate check failed") ->
-                "its host certificate is not right: " + text(certificate);
+                "its host certificate is invalid: " + text(certificate);
             case SSHException silent
             when silent.getCause() instanceof SocketTimeoutException ->
-                "no answer from an SSH server, although the port is open; is this the SSH port?";
+                "the port is open, but no SSH server responds; check that this is the SSH port";
             case SSHException other
             when text(other).contains("identification") ->
                 "the connection was closed before login (" + text(other)

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * The connections to one host: one for commands, kept and opened again when it is lost; and, only where streams have to be run as
- * commands, further ones for these, since a stream may hold its slot for long.
+ * Manages the SSH connections to one host. One connection carries commands and is reopened when lost. Streams that must
+ * run as commands use additional connections, because a stream may occupy a session slot for a long time.
  */
 public final class ConnectionPool implements AutoCloseable {
 
@@ -23,12 +23,14 @@ public final class ConnectionPool implements AutoCloseable {
         this.opener = opener;
     }
 
-    /** The connection for commands, opened with the given patience where there is none that lives. */
+    /**
+     * Returns the connection for commands. If none is alive, opens one and waits up to {@code timeout} for the host.
+     */
     public SshLink forCommands(Duration patience) throws RemoteException, InterruptedException {
         return forCommands(patience, _ -> {});
     }
 
-    /** The same; {@code waiting} receives the reason while the host cannot be reached. */
+    /** Returns the connection for commands, and passes the reason to {@code onWait} while the host is unreachable. */
     public SshLink forCommands(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -44,7 +46,7 @@ public final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    /** A connection with a free slot for a long stream; the slot is taken. */
+    /** Acquires a session slot for a long-lived stream and returns the connection that it belongs to. */
     SshLink slotForStream(Duration patience) throws RemoteException, InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -12,23 +12,23 @@ import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 
 /**
- * The way to one host through the jump before it: the jump's connection, which all hosts behind it share, and on it a channel to the host's
- * address (RFC 4254, section 7.2).
+ * Reaches a host through its jump host, by opening a channel to the host's address (RFC 4254, section 7.2) on the jump
+ * host's shared connection.
  *
- * @param links the connections to a jump, kept and opened again like any host's
+ * @param links returns the connection pool of a jump host, which is cached and reopened like that of any host
  */
 public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, ConnectionPool> links) {
 
-    /** The jump just before the host; empty where it is reached from here. */
+    /** Returns the jump host directly in front of the host, or empty for a direct connection. */
     Optional<Jump.Machine> before() {
         return endpoint.via().map(jump -> switch (jump) {
             case Jump.Machine machine -> machine;
             case Jump.OfTopology(String other) ->
-                throw new IllegalStateException("the way to " + host + " through " + other + " was not filled in");
+                throw new IllegalStateException("the route to " + host + " through " + other + " was not resolved");
         });
     }
 
-    /** Where the host is, for people: {@code charlie (10.0.0.3:22) through bastion (192.0.2.1:22)}. */
+    /** Describes the route for messages, such as {@code charlie (10.0.0.3:22) through bastion (192.0.2.1:22)}. */
     String place() {
         StringBuilder place = new StringBuilder(at(host, endpoint));
         Optional<Jump.Machine> jump = before();
@@ -40,7 +40,7 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
         return place.toString();
     }
 
-    /** A channel to the host's SSH server, through the jump before it. */
+    /** Opens a channel to the host's SSH server through the jump host. */
     DirectConnection channel(Jump.Machine jump) throws RemoteException, InterruptedException {
         SshLink link = link(jump);
         try {
@@ -57,7 +57,7 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
         }
     }
 
-    /** The host's own patience waits for the jump too. */
+    /** Connects to the jump host without waiting, because the target host's retry loop also covers the jump host. */
     private SshLink link(Jump.Machine jump) throws RemoteException, InterruptedException {
         try {
             return links.apply(jump).forCommands(Duration.ZERO);
@@ -75,13 +75,11 @@ public record JumpTunnel(String host, Endpoint endpoint, Function<Jump.Machine, 
     private RemoteException refused(Jump.Machine jump, OpenFailException refused) {
         String why = switch (refused.getReason()) {
             case ADMINISTRATIVELY_PROHIBITED ->
-                jump.name() + " does not pass connections on; set AllowTcpForwarding yes in"
-                        + " /etc/ssh/sshd_config there";
+                jump.name() + " does not allow TCP forwarding; set AllowTcpForwarding yes in" + " its /etc/ssh/sshd_config";
             case CONNECT_FAILED ->
-                jump.name() + " does not reach it: " + refused.getMessage() + "; is its address right, as seen from "
-                        + jump.name() + ", and is it up?";
+                jump.name() + " cannot connect to it: " + refused.getMessage() + "; check that the host is running and its address is reachable from " + jump.name();
             case UNKNOWN_CHANNEL_TYPE, RESOURCE_SHORTAGE, UNKNOWN ->
-                jump.name() + " opens no channel to it: " + refused.getMessage();
+                jump.name() + " cannot open a channel to it: " + refused.getMessage();
         };
         boolean later = refused.getReason() != OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED;
         return new RemoteException("cannot reach " + place() + ": " + why, later, refused);

@@ -2,7 +2,10 @@ package io.skep.provision.ssh.transport;
 
 import java.io.IOException;
 
-/** The connection broke while a command was running: whether it was carried out is unknown. Never leaves this package. */
+/**
+ * Thrown when the connection breaks while a command is running, so that its outcome is unknown. Never escapes the SSH
+ * packages.
+ */
 public final class LinkLostException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 
-/** Sockets that send small packets at once (TCP_NODELAY): without it a login takes about three times as long. */
+/** Creates sockets with TCP_NODELAY, without which a login takes about three times as long. */
 final class NoDelaySockets extends SocketFactory {
 
     @Override
@@ -37,6 +37,6 @@ final class NoDelaySockets extends SocketFactory {
     }
 
     private static UnsupportedOperationException connectedOnly() {
-        return new UnsupportedOperationException("SSHJ makes sockets first and connects them later");
+        return new UnsupportedOperationException("only unconnected sockets are supported, because SSHJ connects them itself");
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** A session on a link, and the slot it takes there until it is closed. */
+/** An SSH session that occupies one of its connection's slots until it is closed. */
 public final class SessionSlot implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(SessionSlot.class.getName());
@@ -19,7 +19,7 @@ public final class SessionSlot implements AutoCloseable {
         this.session = session;
     }
 
-    /** Sends the line; nothing has run before this. */
+    /** Starts the command line. Nothing has run on the host before this call. */
     public Session.Command exec(String line) throws LinkLostException {
         try {
             return session.exec(line);
@@ -30,7 +30,7 @@ public final class SessionSlot implements AutoCloseable {
 
     @Override
     public void close() {
-        // The server confirms a close only when the command has ended; nobody should wait for that.
+        // Close in the background, because the server confirms only after the command has exited.
         Thread.ofVirtual().start(this::closeNow);
     }
 
@@ -38,7 +38,7 @@ public final class SessionSlot implements AutoCloseable {
         try {
             session.close();
         } catch (IOException gone) {
-            LOG.log(System.Logger.Level.DEBUG, "closing a lost session", gone);
+            LOG.log(System.Logger.Level.DEBUG, "failed to close a session of a lost connection", gone);
         } finally {
             if (given.compareAndSet(false, true)) {
                 link.slots().release();

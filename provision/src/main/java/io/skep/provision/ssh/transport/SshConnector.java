@@ -17,7 +17,10 @@ import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 
-/** Opens connections to one host: connects, checks the host's key, logs in; patient with a host that is still booting. */
+/**
+ * Opens SSH connections to one host: connects, verifies the host key and logs in. Retries while the host is still
+ * booting.
+ */
 public final class SshConnector {
 
     private static final Duration CONNECT = Duration.ofSeconds(10);
@@ -34,7 +37,7 @@ public final class SshConnector {
     /** Stays below the five refused connections after which fail2ban bans an address by default. */
     private static final int MOST_REFUSALS = 3;
 
-    /** A fingerprint does not tell its key's type: each that the host may have is asked for. */
+    /** A fingerprint does not reveal its key type, so each type that the host may have is requested in turn. */
     private static final List<List<String>> EACH_TYPE = List.of(
             List.of(),
             List.of("ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"),
@@ -46,7 +49,7 @@ public final class SshConnector {
     private final LoginMethods.UserKeys userKeys;
     private final JumpTunnel jumps;
 
-    // Guarded by the lock of HostLinks.
+    // Guarded by the lock of ConnectionPool.
     private Optional<LoginRejectedException> lastRefusal = Optional.empty();
     private long lastRefusalAt;
     private int refusedConnections;
@@ -62,10 +65,11 @@ public final class SshConnector {
     }
 
     /**
-     * Opens a connection and logs in, retrying for {@code patience} while the host does not answer. A refused password is never sent again,
-     * and refused keys are retried only a few times: each refusal counts towards a ban.
+     * Opens a connection and logs in, retrying for up to {@code timeout} while the host does not respond. A rejected
+     * password is never sent again, and rejected keys are retried only a few times, because each rejection counts
+     * toward a ban.
      *
-     * @param waiting receives the reason once the host has not answered for a few seconds
+     * @param waiting receives the reason once the host has been unreachable for a few seconds
      */
     SshLink open(Duration patience, Consumer<String> waiting) throws RemoteException, InterruptedException {
         long start = System.nanoTime();
@@ -114,7 +118,10 @@ public final class SshConnector {
         refusedConnections += refused.connections();
     }
 
-    /** Repeats the last refusal instead of provoking another. A host that has just booted may still be installing its keys. */
+    /**
+     * Rethrows the last rejection instead of provoking another one. A host that has just booted is exempt unless a
+     * password is used, because it may still be installing its keys.
+     */
     private void stopIfRefused() throws LoginRejectedException {
         if (lastRefusal.isEmpty()) {
             return;
@@ -155,7 +162,7 @@ public final class SshConnector {
             try {
                 return connect(check);
             } catch (LoginRejectedException refused) {
-                // The host has proved itself: other types of its key would change nothing.
+                // The host key was accepted, so trying other key types would change nothing.
                 throw refused;
             } catch (RemoteException failed) {
                 if (check.refusal().isEmpty() && first.isEmpty()) {

@@ -11,12 +11,12 @@ import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.transport.TransportException;
 
 /**
- * One open SSH connection, logged in, and its session slots. Asks the host for a sign of life now and then, and closes itself when none
- * comes, so that whoever waits on it learns that it is lost.
+ * One authenticated SSH connection and its session slots. Sends keepalive requests and closes itself if one goes
+ * unanswered, so that threads blocked on the connection fail instead of hanging.
  */
 public final class SshLink implements AutoCloseable {
 
-    /** OpenSSH allows ten sessions on a connection unless told otherwise; two are left for others. */
+    /** OpenSSH allows ten sessions per connection by default; two are left spare. */
     static final int SLOTS = 8;
 
     private static final Duration BETWEEN_SIGNS = Duration.ofSeconds(15);
@@ -28,7 +28,11 @@ public final class SshLink implements AutoCloseable {
     private final Semaphore slots = new Semaphore(SLOTS);
     private volatile boolean closed;
 
-    /** @param channel through the jump before the host; empty where it was reached directly */
+    /**
+     * Wraps an authenticated client and starts the keepalive thread.
+     *
+     * @param channel the channel through the jump host, or empty for a direct connection
+     */
     SshLink(SSHClient client, Optional<DirectConnection> channel) {
         this.client = client;
         this.channel = channel;
@@ -43,9 +47,9 @@ public final class SshLink implements AutoCloseable {
         return slots;
     }
 
-    /** Whether commands can be started on it, as far as one knows. */
+    /** Returns whether the connection is still usable, as far as is known. */
     boolean alive() {
-        // SSHJ may go on calling a connection connected for a moment after its transport has died.
+        // SSHJ may briefly report a connection as connected after its transport has died.
         return !closed && client.isConnected() && client.isAuthenticated();
     }
 
@@ -55,13 +59,13 @@ public final class SshLink implements AutoCloseable {
         drop(client, channel);
     }
 
-    /** Closes a connection in whatever state it is, without waiting for the other side. */
+    /** Closes a connection in any state, without waiting for the peer. */
     static void drop(SSHClient client, Optional<DirectConnection> channel) {
         try {
             client.close();
         } catch (IOException | IndexOutOfBoundsException alreadyBroken) {
-            // What flows through another connection may find that one closed in the middle of its last packet.
-            LOG.log(System.Logger.Level.DEBUG, "closing a broken connection", alreadyBroken);
+            // A tunneled connection may find the outer connection closed in the middle of its last packet.
+            LOG.log(System.Logger.Level.DEBUG, "failed to close a broken connection", alreadyBroken);
         }
         channel.ifPresent(SshLink::drop);
     }
@@ -71,8 +75,8 @@ public final class SshLink implements AutoCloseable {
             while (alive()) {
                 Thread.sleep(BETWEEN_SIGNS);
                 if (alive() && !answers()) {
-                    LOG.log(System.Logger.Level.DEBUG, "no sign of life from " + client.getRemoteHostname());
-                    // The line first: a polite goodbye could wait for the dead peer for ever.
+                    LOG.log(System.Logger.Level.DEBUG, "no keep-alive response from " + client.getRemoteHostname());
+                    // Close the transport first: a graceful disconnect could wait forever for the dead peer.
                     cut();
                     close();
                 }
@@ -93,13 +97,16 @@ public final class SshLink implements AutoCloseable {
         }
     }
 
-    /** The jump confirms a close only when the host behind it has closed; nobody should wait for that. */
+    /**
+     * Closes the channel in the background, because the jump host confirms only after the target host has closed its
+     * side.
+     */
     private static void drop(DirectConnection channel) {
         Thread.ofVirtual().start(() -> {
             try {
                 channel.close();
             } catch (IOException gone) {
-                LOG.log(System.Logger.Level.DEBUG, "closing a channel of a lost connection", gone);
+                LOG.log(System.Logger.Level.DEBUG, "failed to close a channel of a lost connection", gone);
             }
         });
     }
@@ -116,7 +123,7 @@ public final class SshLink implements AutoCloseable {
                     .sendGlobalRequest("keepalive@openssh.com", true, new byte[0])
                     .retrieve(WAIT_FOR_SIGN.toMillis() * 2, TimeUnit.MILLISECONDS);
         } catch (ConnectionException refused) {
-            // Servers need not know the request: a refusal is a sign of life too.
+            // A server may not support the request; a rejection also proves that it is alive.
             LOG.log(System.Logger.Level.TRACE, "keep-alive answered", refused);
         } catch (TransportException broken) {
             LOG.log(System.Logger.Level.DEBUG, "keep-alive failed", broken);

@@ -7,7 +7,10 @@ import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** Opens sessions on a host's connections, opening these again where they were lost: nothing runs before a session is open. */
+/**
+ * Opens sessions on a host's connections and reconnects if necessary. Retrying is safe because nothing runs before a
+ * session is open.
+ */
 public final class SshSessions {
 
     private static final Duration REOPEN = Duration.ofSeconds(15);
@@ -23,12 +26,12 @@ public final class SshSessions {
         this.links = links;
     }
 
-    /** A session for a command; waits for a free slot. */
+    /** Opens a session for a command, waiting for a free slot. */
     public SessionSlot forCommand() throws RemoteException, InterruptedException {
         return open(false);
     }
 
-    /** A session for a stream that may stay open for long. */
+    /** Opens a session for a long-lived stream. */
     public SessionSlot forStream() throws RemoteException, InterruptedException {
         return open(true);
     }
@@ -43,17 +46,16 @@ public final class SshSessions {
                 session = Optional.of(link.client().startSession());
                 return new SessionSlot(link, session.get());
             } catch (OpenFailException refused) {
-                // The server allows fewer sessions than we take for granted: wait for one of ours to end.
+                // The server allows fewer sessions than assumed, so wait for one to end.
                 if (++full > TRIES_WHILE_FULL) {
                     throw new RemoteException(
-                            host + " opens no further SSH session (" + refused.getMessage()
-                                    + "); raise MaxSessions in /etc/ssh/sshd_config there",
+                            host + " refuses to open another SSH session (" + refused.getMessage() + "). Increase MaxSessions in /etc/ssh/sshd_config on the host",
                             true,
                             refused);
                 }
                 Thread.sleep(WHILE_FULL);
             } catch (SSHException | IllegalStateException broken) {
-                // SSHJ throws the latter, "Not connected", when the connection was lost a moment ago.
+                // SSHJ throws IllegalStateException ("Not connected") if the connection was just lost.
                 link.close();
                 if (++lost >= TRIES) {
                     throw new RemoteException(

@@ -4,7 +4,10 @@ import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.connection.Connection;
 import net.schmizz.sshj.connection.channel.direct.AbstractDirectChannel;
 
-/** A channel to a unix socket of the host: {@code direct-streamlocal@openssh.com}, section 2.4 of OpenSSH's PROTOCOL file. */
+/**
+ * A channel to a Unix socket on the host: {@code direct-streamlocal@openssh.com}, section 2.4 of OpenSSH's PROTOCOL
+ * file.
+ */
 public final class UnixSocketChannel extends AbstractDirectChannel {
 
     private final String socketPath;

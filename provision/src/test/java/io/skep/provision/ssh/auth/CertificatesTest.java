@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** OpenSSH certificates of users and of hosts, made by ssh-keygen, against a server within this test. */
+/** Tests OpenSSH user and host certificates from ssh-keygen against an in-process server. */
 @Timeout(60)
 class CertificatesTest {
 
@@ -63,7 +63,7 @@ class CertificatesTest {
     }
 
     @Test
-    void a_certificate_beside_its_key_need_not_be_named() throws Exception {
+    void finds_a_certificate_next_to_its_key() throws Exception {
         server.trusting(pub(authority));
         Path key = key("user", "ed25519");
         signed(authority, key, "-I", "ann", "-n", "root");
@@ -72,7 +72,7 @@ class CertificatesTest {
     }
 
     @Test
-    void a_key_that_is_allowed_without_its_certificate_logs_in_all_the_same() throws Exception {
+    void falls_back_to_the_plain_key_when_its_certificate_is_rejected() throws Exception {
         Path key = server.endpoint().credentials().key().orElseThrow();
         signed(authority, key, "-I", "old", "-n", "root", "-V", "20200101:20200102");
 
@@ -80,35 +80,33 @@ class CertificatesTest {
     }
 
     @Test
-    void a_file_that_is_no_certificate_is_told() throws Exception {
+    void reports_a_file_that_is_not_a_certificate() throws Exception {
         Path key = key("user", "ed25519");
 
         assertThat(refused(with(key, Optional.of(pub(key)))))
-                .hasMessage("cannot log in to alpha: the certificate " + pub(key)
-                        + " cannot be used: it holds no OpenSSH certificate");
+                .hasMessage("cannot log in to alpha: the certificate " + pub(key) + " cannot be used: it does not contain an OpenSSH certificate");
         assertThat(refused(with(key, Optional.of(folder.resolve("none")))))
-                .hasMessageContaining("there is no such file");
+                .hasMessageContaining("the file does not exist");
     }
 
     @Test
-    void a_host_certificate_of_a_known_authority_proves_the_host() throws Exception {
+    void accepts_a_host_certificate_from_a_known_ca() throws Exception {
         server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
 
         assertThat(said(knowing("@cert-authority", authority))).isEqualTo("here");
     }
 
     @Test
-    void a_host_certificate_of_another_authority_does_not() throws Exception {
+    void rejects_a_host_certificate_from_an_unknown_ca() throws Exception {
         server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
 
         assertThat(refused(knowing("@cert-authority", key("other", "ed25519"))))
-                .hasMessageContaining("the host certificate of alpha (127.0.0.1:" + server.port() + ") is not taken:"
-                        + " it is signed by SHA256:")
-                .hasMessageContaining("which is none of the authorities of " + folder.resolve("known_hosts") + ":1");
+                .hasMessageContaining("the host certificate of alpha (127.0.0.1:" + server.port() + ") was rejected:" + " it is signed by SHA256:")
+                .hasMessageContaining("which is not a CA listed in " + folder.resolve("known_hosts") + ":1");
     }
 
     @Test
-    void the_key_in_a_certificate_counts_where_it_is_known_itself() throws Exception {
+    void accepts_a_host_certificate_whose_key_is_known() throws Exception {
         Endpoint endpoint = server.endpoint();
         server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
         String print =
@@ -118,25 +116,25 @@ class CertificatesTest {
     }
 
     @Test
-    void a_host_certificate_that_is_not_right_is_refused() throws Exception {
+    void rejects_a_host_certificate_that_is_expired_or_for_another_host() throws Exception {
         Endpoint endpoint = knowing("@cert-authority", authority);
 
         server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "elsewhere"));
-        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is not right");
+        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is invalid");
         server.showing(
                 signed(authority, server.hostKey(), "-h", "-I", "a", "-n", "127.0.0.1", "-V", "20200101:20200102"));
-        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is not right");
+        assertThat(refused(endpoint)).hasMessageContaining("its host certificate is invalid");
     }
 
     @Test
-    void a_host_certificate_must_be_a_hosts_and_name_it() throws Exception {
+    void requires_the_host_certificate_type_and_a_principal() throws Exception {
         Path key = key("host", "ed25519");
 
         assertThat(fault(signed(authority, key, "-h", "-I", "alpha", "-n", "127.0.0.1")))
                 .isEmpty();
         assertThat(fault(signed(authority, key, "-I", "alpha", "-n", "127.0.0.1")))
-                .contains("it is a user's");
-        assertThat(fault(signed(authority, key, "-h", "-I", "alpha"))).contains("it names no host");
+                .contains("it is a user certificate");
+        assertThat(fault(signed(authority, key, "-h", "-I", "alpha"))).contains("it lists no host names");
     }
 
     private static Optional<String> fault(Path file) throws Exception {
@@ -145,7 +143,7 @@ class CertificatesTest {
     }
 
     @Test
-    void an_authority_that_was_revoked_proves_nothing() throws Exception {
+    void rejects_a_host_certificate_from_a_revoked_ca() throws Exception {
         server.showing(signed(authority, server.hostKey(), "-h", "-I", "alpha", "-n", "127.0.0.1"));
         Endpoint endpoint = knowing("@cert-authority", authority);
         Path known = folder.resolve("known_hosts");

@@ -25,12 +25,12 @@ class KnownHostsFileTest {
         "a.c, abc, 22, false",
         "ALPHA, alpha, 22, true"
     })
-    void a_line_names_hosts_by_name_address_port_and_pattern(String names, String address, int port, boolean found) {
+    void matches_hosts_by_name_address_port_and_pattern(String names, String address, int port, boolean found) {
         assertThat(KnownHostsFile.read(names + KEY).of(address, port)).hasSize(found ? 1 : 0);
     }
 
     @Test
-    void lines_keep_their_numbers_and_what_cannot_be_read_matches_nothing() {
+    void keeps_line_numbers_and_skips_malformed_lines() {
         KnownHostsFile file = KnownHostsFile.read("# comment\n\nalpha" + KEY
                 + "alpha ssh-rsa not~base64\n@cert-authority alpha" + KEY + "@revoked alpha" + KEY + "alpha\n");
 

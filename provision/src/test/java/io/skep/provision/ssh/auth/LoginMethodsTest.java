@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who may log in, and how a host proves that it is the right one; against a real SSH server. */
+/** Tests user authentication and host key verification against a real SSH server. */
 @Tag("slow")
 @Tag("hosts")
 @Timeout(120)
@@ -91,22 +91,22 @@ class LoginMethodsTest {
     }
 
     @Test
-    void a_wrong_or_missing_passphrase_is_told_and_never_shown() throws Exception {
+    void reports_a_wrong_or_missing_passphrase_without_printing_it() throws Exception {
         Path key = host.allowedKey("locked", "-t", "ed25519", "-N", "correct horse");
         Endpoint endpoint = host.endpoint("root", key);
 
         RemoteException missing = refused(endpoint);
         RemoteException wrong = refused(withPassphrase(endpoint, Values.text("battery staple")));
 
-        assertThat(missing).hasMessageContaining("login: the key file " + key + " cannot be read; when a passphrase");
+        assertThat(missing).hasMessageContaining("login: the key file " + key + " cannot be read; if it has a passphrase");
         assertThat(wrong)
-                .hasMessageContaining("cannot be read with the passphrase given")
+                .hasMessageContaining("cannot be read with the configured passphrase")
                 .hasMessageNotContaining("battery");
         assertThat(wrong.retryable()).isFalse();
     }
 
     @Test
-    void keys_of_the_agent_log_in_even_when_there_are_more_than_a_server_lets_one_try() throws Exception {
+    void logs_in_with_more_agent_keys_than_max_auth_tries() throws Exception {
         Path socket = folder.resolve("agent");
         String pid =
                 Local.run("sh", "-c", "ssh-agent -a " + socket + " | sed -n 's/.*SSH_AGENT_PID=\\([0-9]*\\).*/\\1/p'");
@@ -140,21 +140,21 @@ class LoginMethodsTest {
     }
 
     @Test
-    void without_key_and_agent_the_error_says_what_to_write() {
+    void suggests_a_key_setting_when_there_is_no_key_or_agent() {
         RemoteException refused = refused(withoutKey(host.endpoint("root", allowed)));
 
         assertThat(refused).hasMessageContaining("SSH_AUTH_SOCK is not set").hasMessageContaining("key = \"~/.ssh");
     }
 
     @Test
-    void a_key_the_host_does_not_know_is_refused_for_good() {
+    void an_unauthorized_key_is_a_non_retryable_error() {
         Path key = host.newKey("unknown", "-t", "ed25519");
 
         RemoteException refused = refused(host.endpoint("admin", key));
 
         assertThat(refused)
                 .hasMessageContaining(
-                        "cannot log in to login (" + host.address() + ":22): admin may not come in with the key " + key)
+                        "cannot log in to login (" + host.address() + ":22): authentication failed for admin with the key " + key)
                 .hasMessageContaining("authorized_keys");
         assertThat(refused.retryable()).isFalse();
     }
@@ -193,7 +193,7 @@ class LoginMethodsTest {
     }
 
     @Test
-    void known_hosts_says_who_the_host_is() throws Exception {
+    void verifies_the_host_against_known_hosts() throws Exception {
         Path file = folder.resolve("known_hosts");
         Endpoint endpoint = host.endpoint("root", allowed).with(new HostTrust.KnownHosts(file));
 
@@ -209,7 +209,7 @@ class LoginMethodsTest {
         RemoteException changed = refused(endpoint);
 
         assertThat(unknown)
-                .hasMessageContaining("is not known: " + file + " has no line for it")
+                .hasMessageContaining("is not known: " + file + " has no entry for it")
                 .hasMessageContaining("ssh-keyscan -p 22 " + host.address() + " >> " + file);
         assertThat(right).isEqualTo("root");
         assertThat(hashed).isEqualTo("root");
@@ -228,13 +228,12 @@ class LoginMethodsTest {
         RemoteException refused = refused(closed);
 
         assertThat(refused)
-                .hasMessage("cannot reach login (" + endpoint.address()
-                        + ":2222): connection refused; is the host up, and does its SSH server listen on this port?");
+                .hasMessage("cannot reach login (" + endpoint.address() + ":2222): connection refused; check that the host is running and its SSH server listens on this port");
         assertThat(refused.retryable()).isTrue();
     }
 
     @Test
-    void a_host_that_is_still_booting_is_waited_for() throws Exception {
+    void waits_for_a_host_that_is_still_booting() throws Exception {
         try (LabHost booting = LabHost.start("booting", folder)) {
             booting.inside("systemctl mask --now ssh");
             Path key = booting.allowedKey("booting", "-t", "ed25519");
@@ -258,7 +257,7 @@ class LoginMethodsTest {
             second.inside("echo AllowTcpForwarding no > /etc/ssh/sshd_config.d/05-none.conf; systemctl restart ssh");
             connections.close();
             assertThat(refused(host.endpoint("root", allowed).through(then)))
-                    .hasMessageContaining("second does not pass connections on");
+                    .hasMessageContaining("second does not allow TCP forwarding");
         }
     }
 
@@ -282,13 +281,13 @@ class LoginMethodsTest {
                 .isEqualTo("root\n");
         assertThat(host.inside("ps -eo args; cat /var/log/auth.log 2>/dev/null; journalctl -q --no-pager"))
                 .doesNotContain("correct horse");
-        assertThat(refused(wrong)).hasMessage("sudo on login does not take the sudo_password given for ann");
+        assertThat(refused(wrong)).hasMessage("sudo on login rejected the sudo_password for ann");
         assertThat(refused(host.endpoint("ann", allowed).with(passwords("battery staple", "x"))))
-                .hasMessageContaining("ann may not come in with the password given");
+                .hasMessageContaining("authentication failed for ann with the configured password");
     }
 
     @Test
-    void certificates_of_users_and_hosts_stand_for_their_keys() throws Exception {
+    void authenticates_user_and_host_with_certificates() throws Exception {
         Path authority = host.newKey("authority", "-t", "ed25519");
         Path key = host.newKey("certified", "-t", "rsa");
         Local.run("ssh-keygen", "-q", "-s", authority.toString(), "-I", "ann", "-n", "root", key + ".pub");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ConnectFailuresTest {
 
     @Test
-    void a_host_that_was_waited_for_in_vain_is_not_waited_for_again() throws IOException {
+    void a_failure_after_waiting_is_not_retryable() throws IOException {
         int closed = closedPort();
 
         assertThat(refused(closed, Duration.ZERO))
@@ -34,7 +34,7 @@ class ConnectFailuresTest {
     }
 
     @Test
-    void an_unknown_name_is_given_up_at_once_and_a_silent_host_is_not() {
+    void an_unknown_host_name_is_not_retryable_but_a_timeout_is() {
         assertThat(ConnectFailures.because("bravo", new UnknownHostException("bravo"))
                         .retryable())
                 .isFalse();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts behind other machines, against servers within this test. */
+/** Tests connections through jump hosts against in-process servers. */
 @Timeout(60)
 class JumpTunnelTest {
 
@@ -63,7 +63,7 @@ class JumpTunnelTest {
     }
 
     @Test
-    void bastions_stand_in_a_chain() throws Exception {
+    void connects_through_a_chain_of_bastions() throws Exception {
         Jump second = new Jump.Machine("alpha", alpha.endpoint().through(bastion()));
 
         assertThat(said(connect("beta", beta.endpoint().through(second)))).isEqualTo("here");
@@ -72,7 +72,7 @@ class JumpTunnelTest {
     }
 
     @Test
-    void a_bastion_that_is_a_host_itself_has_one_connection_for_both() throws Exception {
+    void a_bastion_that_is_also_a_host_uses_one_connection() throws Exception {
         connect("bastion", bastion.endpoint());
 
         assertThat(said(connect("alpha", alpha.endpoint().through(bastion())))).isEqualTo("here");
@@ -80,7 +80,7 @@ class JumpTunnelTest {
     }
 
     @Test
-    void a_lost_bastion_is_connected_to_again() throws Exception {
+    void reconnects_to_a_lost_bastion() throws Exception {
         Connection host = connect("alpha", alpha.endpoint().through(bastion()));
         assertThat(said(host)).isEqualTo("here");
 
@@ -91,7 +91,7 @@ class JumpTunnelTest {
     }
 
     @Test
-    void each_hop_must_prove_itself() throws Exception {
+    void verifies_the_host_key_of_each_hop() throws Exception {
         Jump impostor = new Jump.Machine("bastion", bastion.endpoint().with(NOBODY));
 
         RemoteException first = refused(alpha.endpoint().through(impostor));
@@ -107,18 +107,17 @@ class JumpTunnelTest {
     }
 
     @Test
-    void an_error_names_the_hop_it_is_about() throws Exception {
+    void an_error_names_the_failing_hop() throws Exception {
         Endpoint behind = alpha.endpoint().through(bastion());
         alpha.close();
         assertThat(refused(behind))
-                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + behind.port()
-                        + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion does not reach it")
+                .hasMessageStartingWith("cannot reach alpha (127.0.0.1:" + behind.port() + ") through bastion (127.0.0.1:" + bastion.port() + "): bastion cannot connect to it")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(true);
 
         bastion.passingNothingOn();
         assertThat(refused(beta.endpoint().through(bastion())))
-                .hasMessageContaining("bastion does not pass connections on; set AllowTcpForwarding yes")
+                .hasMessageContaining("bastion does not allow TCP forwarding; set AllowTcpForwarding yes")
                 .extracting(RemoteException::retryable)
                 .isEqualTo(false);
 
@@ -131,7 +130,7 @@ class JumpTunnelTest {
     }
 
     @Test
-    void a_login_that_a_bastion_refuses_is_told_as_its_own() throws Exception {
+    void attributes_a_rejected_login_to_the_bastion() throws Exception {
         Endpoint stranger = bastion.endpoint().with(beta.endpoint().credentials());
 
         assertThat(refused(alpha.endpoint().through(new Jump.Machine("bastion", stranger))))
