@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What stands beside a topology, for block types whose blocks name further files. Nothing is written, and paths begin at
- * the topology's folder. Used by one thread while a topology is read.
+ * Gives block types read-only access to the files next to a topology and to the process environment. Paths are relative
+ * to the topology's directory. Used by a single thread while the topology is loaded.
  */
 public interface Beside {
 
-    /** No file and no environment. */
+    /** An instance with no files and an empty environment. */
     Beside NOTHING = new Beside() {
         @Override
         public SourceFile document(String path) throws IOException {
@@ -36,17 +36,17 @@ public interface Beside {
     };
 
     /**
-     * A document that belongs to the topology: messages show its lines, a saved plan keeps it, and the topology's digest
-     * changes with it. So it must not hold what is secret.
+     * Reads a document that becomes part of the topology: diagnostics quote its lines, saved plans store it, and it
+     * affects the topology's digest. It must therefore not contain secrets.
      */
     SourceFile document(String path) throws IOException;
 
-    /** What a file holds; it is kept nowhere. */
+    /** Returns the contents of a file. They are not stored anywhere. */
     byte[] bytes(String path) throws IOException;
 
-    /** Where a file is; what is in it, and which others it names, is the caller's to read. */
+    /** Resolves the path of a file. The caller is responsible for reading it and any files that it references. */
     Path path(String written);
 
-    /** The variables of the process. */
+    /** Returns the environment variables of the process. */
     Map<String, String> environment();
 }

@@ -1,4 +1,4 @@
-/** From documents to a fully evaluated topology. */
+/** The public interface through which block types read the files next to a topology. */
 @NullMarked
 package io.skep.plans.topology;
 

@@ -29,10 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Blocks that name further files, and become several resources of other names. */
+/** Tests blocks that reference other files and produce several resources with different addresses. */
 class BesideTest {
 
-    /** A block {@code pile} that becomes a resource {@code thing} for every line of a file. */
+    /** A {@code pile} block type that produces one {@code thing} resource for each line of a file. */
     private record Pile() implements BlockType {
         @Override
         public String name() {
@@ -46,7 +46,7 @@ class BesideTest {
 
         @Override
         public Schema schema() {
-            return Schema.of(Attribute.required("file", new Type.Text(), "What is on it."));
+            return Schema.of(Attribute.required("file", new Type.Text(), "The file that lists the resources."));
         }
 
         @Override
@@ -90,7 +90,7 @@ class BesideTest {
     private final Diagnostics problems = new Diagnostics();
 
     @BeforeEach
-    void a_pile_of_two() throws IOException {
+    void writeTopologyWithTwoResources() throws IOException {
         write("main.hcl", """
                 pile "all" { file = "pile.txt" }
                 network "after" { depends_on = [pile.all] }
@@ -112,19 +112,19 @@ class BesideTest {
     }
 
     @Test
-    void a_block_sees_the_files_beside_it_and_the_environment() {
+    void a_block_can_read_sibling_files_and_the_environment() {
         assertThat(read().resources()).containsKeys(A, B);
         assertThat(resource(A).spec())
                 .isEqualTo(Entries.NONE.with("length", Values.number(4)).with("who", Values.text("me")));
     }
 
     @Test
-    void who_needs_the_block_needs_all_that_became_of_it() {
+    void depending_on_a_block_depends_on_all_its_resources() {
         assertThat(resource(Address.of("network", "after")).needs()).containsExactly(A, B);
     }
 
     @Test
-    void documents_belong_to_the_topology_and_other_files_do_not() throws IOException {
+    void documents_are_part_of_the_topology_and_other_files_are_not() throws IOException {
         Topology before = read();
         write("secret.txt", "hush, now");
         assertThat(read().digest()).isEqualTo(before.digest());
@@ -135,7 +135,7 @@ class BesideTest {
     }
 
     @Test
-    void what_was_kept_is_read_again_where_the_file_is_gone() throws IOException {
+    void reads_a_deleted_document_from_the_saved_sources() throws IOException {
         Topology before = read();
         Files.delete(folder.resolve("pile.txt"));
 
@@ -147,7 +147,7 @@ class BesideTest {
     }
 
     @Test
-    void messages_can_show_the_lines_of_a_document() {
+    void keeps_documents_for_diagnostics() {
         TopologyReader reader = reader();
         reader.read(folder, List.of());
 

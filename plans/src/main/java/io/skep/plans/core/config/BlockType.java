@@ -6,45 +6,53 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A kind of block the user may write at the top of a topology, such as {@code host} or {@code network}. Rooms list
- * theirs; the reader of the topology knows no other words than these lists hold.
+ * A type of top-level block in a topology, such as {@code host} or {@code network}. Each component registers its own
+ * block types. Apart from the language's built-in blocks, the topology reader accepts only registered types.
  */
 public interface BlockType {
 
-    /** The word: {@code host}. */
+    /** Returns the keyword that starts a block of this type, such as {@code host}. */
     String name();
 
-    /** Whether it has a label, the name. */
+    /** Returns whether a block of this type takes a label, which is its name. */
     boolean named();
 
-    /** What may be written in it. */
+    /** Returns the attributes and nested blocks that a block of this type may contain. */
     Schema schema();
 
     /**
-     * The kind of the resource that a reference {@code host.web} means; the word itself where it makes no resource and
-     * its value is only referred to ({@code engine "small"} as a profile).
+     * Returns the kind of resource that a reference such as {@code host.web} refers to. For a block that declares no
+     * resource and is only referenced for its value, such as the profile {@code engine "small"}, this is the block's
+     * keyword.
      */
     default String kind() {
         return name();
     }
 
-    /** The kinds of the resources it asks for: what is moved or removed together. */
+    /** Returns the kinds of all resources that a block of this type declares. They are moved and removed together. */
     default Set<String> kinds() {
         return Set.of(kind());
     }
 
     /**
-     * Where an attribute of the block stands in the specs of its resources of a kind; an empty path stands for the whole spec.
+     * Maps an attribute path of the block to the corresponding paths in the specs of its resources of the given kind.
+     * An empty path means the whole spec.
      *
-     * @param written each step as {@code .name} or {@code ["key"]}
+     * @param written the attribute path, with each step as {@code .name} or {@code ["key"]}
      */
     default List<List<String>> within(String kind, List<String> written) {
         return kind.equals(kind()) ? List.of(written) : List.of();
     }
 
-    /** Outputs one may refer to, as in {@code host.web.address}, before they exist. */
+    /**
+     * Returns the names of the outputs that expressions may reference before the resource exists, as in {@code
+     * host.web.address}.
+     */
     List<String> outputs();
 
-    /** The resources one evaluated block (one instance of {@code for_each}) asks for; pure. */
+    /**
+     * Returns the resources that an evaluated block, or one of its {@code for_each} instances, declares.
+     * Implementations must be pure.
+     */
     List<Resource> resources(EvaluatedBlock item);
 }

@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a topology says beside what it asks for: how its resources are to be changed, and what became of old ones. An address without a
- * key stands for all instances of its block.
+ * The parts of a topology that control how resources change: lifecycles, moves, removals, imports and checks.
+ * Immutable. An address without a key applies to all instances of its block.
  *
- * @param lifecycles of the resources that have one
- * @param outputs what must hold of outputs, by their names
- * @param imports by the address under which something is taken up
+ * @param lifecycles the lifecycle of each resource that has one
+ * @param outputs the preconditions of outputs, each named after its output
+ * @param imports the imports by target address
  */
 public record Directives(
         SortedMap<Address, Lifecycle> lifecycles,
@@ -25,7 +25,7 @@ public record Directives(
         List<Check> checks,
         List<Check> outputs) {
 
-    /** Nothing said. */
+    /** The directives of a topology that declares none. */
     public static final Directives NONE =
             new Directives(new TreeMap<>(), List.of(), List.of(), new TreeMap<>(), List.of(), List.of());
 
@@ -38,28 +38,36 @@ public record Directives(
         outputs = List.copyOf(outputs);
     }
 
-    /** {@code moved}: what was recorded under one address, or in one module, goes on under another. */
+    /**
+     * A {@code moved} block: the resource or module at one address in the state is tracked under another from now on.
+     */
     public record Move(Address from, Address to, String place) {}
 
-    /** {@code removed}: something is asked for no longer; {@code destroy} tells whether it is removed or left as it is. */
+    /**
+     * A {@code removed} block: a resource or module is no longer in the configuration. {@code destroy} determines
+     * whether it is destroyed or left in place.
+     */
     public record Removal(Address from, boolean destroy, String place) {}
 
-    /** {@code import}: something that is there already is looked after from now on; {@code id} is what its type calls it. */
+    /**
+     * An {@code import} block: brings an existing resource under management. {@code id} identifies it in the format of
+     * its resource type.
+     */
     public record Import(String id, String place) {}
 
-    /** {@code check}: what ought to hold. Where it does not, it is said, and nothing is stopped. */
+    /** A {@code check} block. A failed assertion is reported but does not stop the operation. */
     public record Check(String name, List<Condition> asserts) {
         public Check {
             asserts = List.copyOf(asserts);
         }
     }
 
-    /** The lifecycle of a resource. */
+    /** Returns the lifecycle of a resource, or {@link Lifecycle#NONE} if it has none. */
     public Lifecycle lifecycle(Address address) {
         return lifecycles.getOrDefault(address, Lifecycle.NONE);
     }
 
-    /** The same with nothing to import but this. */
+    /** Returns a copy in which the given import is the only one. */
     public Directives importing(Address address, Import only) {
         return new Directives(lifecycles, moves, removals, new TreeMap<>(Map.of(address, only)), checks, outputs);
     }

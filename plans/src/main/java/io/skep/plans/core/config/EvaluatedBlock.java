@@ -9,15 +9,16 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * One evaluated block, or one instance of it, that fits its schema: defaults filled in, values converted.
+ * An evaluated block, or one instance of it, that conforms to its schema. Defaults are filled in and values are
+ * converted.
  *
- * @param address of the resource it stands for: block type's kind, label, and the key of its instance
- * @param body attributes, and nested blocks as objects under their names
- * @param written the attribute and block paths the user wrote, with their places: {@code engine.labels}
- * @param needs the resources its expressions refer to and those of {@code depends_on}
- * @param place of the block's header
- * @param problems for what a block type finds wrong beyond its schema
- * @param beside further files that the block may name
+ * @param address the resource address, made of the block type's kind, the label and the instance key
+ * @param body the attributes, and the nested blocks as objects under their names
+ * @param written the source range of each attribute and block path that the user set, such as {@code engine.labels}
+ * @param needs the resources that its expressions reference or that {@code depends_on} lists
+ * @param place the source range of the block's header
+ * @param problems collects the errors that the block type finds in addition to schema violations
+ * @param beside gives access to other files that the block may reference
  */
 public record EvaluatedBlock(
         Address address,

@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What a topology says of its state: the block {@code state} of its block {@code skep}. Known before the state is read.
+ * The settings of a topology's {@code skep { state { ... } }} block. They are known before the state is read.
  *
- * @param topology the topology's name, in a workspace with its name behind
+ * @param topology the topology's name, including the suffix of a workspace other than the default one
  * @param workspace the workspace's name
- * @param place where the state is kept; empty for a folder of this machine
- * @param name the topology's name without a workspace's suffix
+ * @param place the backend that stores the state, or empty for a local directory
+ * @param name the topology's name without the workspace suffix
  */
 public record StateSettings(
         String topology, String workspace, Optional<Place> place, Encryption encryption, Name name) {
@@ -32,7 +32,7 @@ public record StateSettings(
     /**
      * A topology's name.
      *
-     * @param declared false if the topology has no {@code skep { name }}, so that the name is its directory's
+     * @param declared false if the topology has no {@code skep { name }} and is named after its directory
      */
     public record Name(String text, boolean declared) {}
 
@@ -59,16 +59,16 @@ public record StateSettings(
                 : topology;
     }
 
-    /** Those of a topology that says nothing of its state. */
+    /** Returns the settings of a topology that has no {@code state} block. */
     public static StateSettings usual(String topology, String workspace) {
         return new StateSettings(topology, workspace, Optional.empty(), Encryption.NONE);
     }
 
     /**
-     * A place.
+     * The configuration of a state backend.
      *
-     * @param type {@code postgres}
-     * @param words the block's attributes
+     * @param type the backend type, such as {@code postgres}
+     * @param words the attributes of the backend block
      */
     public record Place(String type, SortedMap<String, String> words) {
         public Place {
@@ -77,14 +77,14 @@ public record StateSettings(
     }
 
     /**
-     * How the state is encrypted.
+     * The encryption settings of the state.
      *
-     * @param key seals what is written; empty where the block names none
-     * @param fallbacks open what was sealed before
-     * @param enforced whether it is an error to have no key
+     * @param key the key that encrypts new data, or empty if the block specifies none
+     * @param fallbacks additional keys for decrypting data that was encrypted earlier
+     * @param enforced whether a missing key is an error
      */
     public record Encryption(Optional<Key> key, List<Key> fallbacks, boolean enforced) {
-        /** The block is missing. */
+        /** The settings that apply without an {@code encryption} block. */
         public static final Encryption NONE = new Encryption(Optional.empty(), List.of(), false);
 
         public Encryption {
@@ -92,22 +92,22 @@ public record StateSettings(
         }
     }
 
-    /** Where a key comes from. */
+    /** The source of an encryption key. */
     public sealed interface Key {
 
-        /** A sensitive variable's value. */
+        /** A passphrase taken from a sensitive variable. */
         record Passphrase(String text) implements Key {
-            /** Tells nothing. */
+            /** Omits the passphrase, so that it cannot leak into messages. */
             @Override
             public String toString() {
                 return "Passphrase";
             }
         }
 
-        /** A file, found from the topology's folder. */
+        /** A file that contains the passphrase. The path is relative to the topology's directory. */
         record PassphraseFile(String file) implements Key {}
 
-        /** A program and its arguments, started in the topology's folder. */
+        /** A program that supplies the key, with its arguments. It runs in the topology's directory. */
         record Program(List<String> words) implements Key {
             public Program {
                 words = List.copyOf(words);

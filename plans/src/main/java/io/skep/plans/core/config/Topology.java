@@ -6,14 +6,15 @@ import io.skep.plans.text.value.Value;
 import java.util.SortedMap;
 
 /**
- * Everything asked for, evaluated, immutable.
+ * A fully evaluated topology: the desired state of all resources. Immutable.
  *
- * @param name marks what is made for it; the folder's name unless the topology says {@code skep { name = "..." }}
- * @param outputs the values of {@code output} blocks
- * @param sources the documents by file name, and {@code variables} that were not sensitive: together they give the same
- *     topology again
- * @param digest SHA-256 over sources and variables, as hex
- * @param directions how its resources are to be changed, and what became of old ones
+ * @param name the name that resources created for this topology are tagged with; the directory's name unless {@code
+ *     skep { name = "..." }} sets one
+ * @param outputs the values of the {@code output} blocks
+ * @param sources the source text by file name; together with {@code variables}, which holds the non-sensitive
+ *     variables, it reproduces this topology
+ * @param digest the hex-encoded SHA-256 digest of the sources and variables
+ * @param directions the lifecycles, moves, removals, imports and checks
  */
 public record Topology(
         String name,
@@ -24,7 +25,7 @@ public record Topology(
         String digest,
         Directives directions) {
 
-    /** One that says nothing beside what it asks for. */
+    /** Creates a topology without directives. */
     public Topology(
             String name,
             SortedMap<Address, Resource> resources,
@@ -35,17 +36,17 @@ public record Topology(
         this(name, resources, outputs, sources, variables, digest, Directives.NONE);
     }
 
-    /** The same with other resources. */
+    /** Returns a copy with the given resources. */
     public Topology with(SortedMap<Address, Resource> others) {
         return new Topology(name, others, outputs, sources, variables, digest, directions);
     }
 
-    /** The same with other directions. */
+    /** Returns a copy with the given directives. */
     public Topology with(Directives others) {
         return new Topology(name, resources, outputs, sources, variables, digest, others);
     }
 
-    /** Returns the same topology under another name. */
+    /** Returns a copy with the given name. */
     public Topology named(String other) {
         return new Topology(other, resources, outputs, sources, variables, digest, directions);
     }

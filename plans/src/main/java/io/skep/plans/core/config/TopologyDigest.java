@@ -8,7 +8,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.SortedMap;
 
-/** The digest that tells whether a topology is the same: SHA-256 over names, lengths and texts. */
+/**
+ * Computes the digest that detects changes to a topology: SHA-256 over the name, length and text of each source and
+ * variable.
+ */
 public final class TopologyDigest {
 
     private TopologyDigest() {}
@@ -22,7 +25,7 @@ public final class TopologyDigest {
                     MessageDigest.getInstance("SHA-256").digest(all.toString().getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
         }
     }
 

@@ -14,7 +14,10 @@ import java.util.TreeSet;
 /** A variable of the root module that has neither a value nor a default. A topology can often be validated without it, but never planned. */
 public record UnsetVariable(String name, SourceRange declaration) {
 
-    /** Sensitive variables are left out: a secret has no unknown form. */
+    /**
+     * Returns the declared variables that have neither a value nor a default. Sensitive variables are excluded, because
+     * a sensitive value cannot be represented as unknown.
+     */
     public static List<UnsetVariable> among(Map<String, Block> declared, Set<String> given) {
         return declared.entrySet().stream()
                 .filter(variable -> !given.contains(variable.getKey()))
@@ -27,7 +30,7 @@ public record UnsetVariable(String name, SourceRange declaration) {
                 .toList();
     }
 
-    /** Gives the variable an unknown value. */
+    /** Returns an input that sets this variable to an unknown value. */
     public VariableInput unknown() {
         return new VariableInput.Valued(name, new Later(new Source("var." + name, Entries.NONE), new TreeSet<>()), declaration);
     }

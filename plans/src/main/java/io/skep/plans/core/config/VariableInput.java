@@ -4,15 +4,18 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.value.Value;
 import java.nio.file.Path;
 
-/** A value for variables that was given when skep was called. Later ones win over earlier ones. */
+/** A source of variable values that is passed when skep is invoked. Later inputs override earlier ones. */
 public sealed interface VariableInput {
 
-    /** {@code -var name=text}. Read as an expression where the variable's type is no plain string. */
+    /**
+     * A {@code -var name=text} flag. The text is parsed as an expression if the variable has a collection or structural
+     * type.
+     */
     record Typed(String name, String text) implements VariableInput {}
 
-    /** {@code -var-file file}. */
+    /** A {@code -var-file file} flag. */
     record InFile(Path file) implements VariableInput {}
 
-    /** A value that was computed where {@code place} is: by a test. */
+    /** A value that a test computed from the expression at {@code range}. */
     record Valued(String name, Value value, SourceRange place) implements VariableInput {}
 }

@@ -24,14 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads references that name a resource and are not evaluated: {@code host.web}, {@code host.web["a"]}, {@code host.web.address}. */
+/**
+ * Parses references that identify a resource instead of being evaluated, such as {@code host.web}, {@code
+ * host.web["a"]} or {@code host.web.address}.
+ */
 public final class AddressReader {
 
     /**
-     * What a reference names.
+     * The target of a reference.
      *
-     * @param address without a key where it names all instances
-     * @param path what follows, each step as {@code .name} or {@code ["key"]}
+     * @param address the resource address; it has no key if the reference covers all instances
+     * @param path the attribute path after the address, with each step as {@code .name} or {@code ["key"]}
      */
     public record Named(BlockType type, Address address, List<String> path) {}
 
@@ -45,7 +48,7 @@ public final class AddressReader {
         this.evaluation = evaluation;
     }
 
-    /** Whether an expression is the path of a module and no more: {@code module.shop["a"].module.db}. */
+    /** Returns whether an expression is exactly a module path, such as {@code module.shop["a"].module.db}. */
     public boolean isModule(Expression written) {
         Expression at = parsed(written);
         if (!((at instanceof GetIndex index ? index.source() : at) instanceof GetAttribute name)) {
@@ -56,7 +59,10 @@ public final class AddressReader {
                 : name.source() instanceof GetAttribute word && word.name().equals("module") && isModule(word.source());
     }
 
-    /** The address of what {@link #isModule} is true of; empty where a key is wrong, which is then reported. */
+    /**
+     * Returns the address of an expression that {@link #isModule} accepts. Reports an error and returns empty if a key
+     * is invalid.
+     */
     public Optional<Address> moduleAt(Expression written, Scope scope) {
         Expression at = parsed(written);
         if (at instanceof GetIndex index) {
@@ -70,7 +76,9 @@ public final class AddressReader {
         return around.map(Address.of("module", name.name())::in);
     }
 
-    /** What an expression names; empty where it names nothing, which is then reported. */
+    /**
+     * Returns the target of a reference. Reports an error and returns empty if the expression is not a valid address.
+     */
     public Optional<Named> read(Expression written, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
         Expression at = parsed(written);
@@ -81,7 +89,7 @@ public final class AddressReader {
             } else if (at instanceof GetIndex get) {
                 at = get.source();
             } else {
-                return wrong("Here must be the address of a resource, such as host.web.", written);
+                return wrong("Expected a resource address, such as host.web.", written);
             }
         }
         String word = ((Variable) at).name();
@@ -89,7 +97,7 @@ public final class AddressReader {
         while (word.equals("module")) {
             Optional<String> inner = module(steps, scope);
             if (inner.isEmpty() || !(steps.peek() instanceof GetAttribute next)) {
-                return wrong("Here must be the address of a resource, such as module.shop.host.web.", written);
+                return wrong("Expected a resource address, such as module.shop.host.web.", written);
             }
             module = (module.isEmpty() ? "" : module + ".") + inner.get();
             word = next.name();
@@ -99,7 +107,7 @@ public final class AddressReader {
         BlockType type = Optional.ofNullable(types.get(word)).orElseGet(() -> holder(kind));
         if (type == null) {
             Diagnostic diagnostic =
-                    Diagnostic.error("Invalid address", "There are no blocks \"" + word + "\".", written.range());
+                    Diagnostic.error("Invalid address", "There is no block type \"" + word + "\".", written.range());
             evaluation.report(NameSuggester.hint(word, types.keySet())
                     .map(diagnostic::withHint)
                     .orElse(diagnostic));
@@ -108,7 +116,7 @@ public final class AddressReader {
         String name = Declarations.ONLY_NAME;
         if (type.named()) {
             if (!(steps.peek() instanceof GetAttribute get)) {
-                return wrong("After \"" + word + "\" must come a name, as in " + word + ".web.", written);
+                return wrong("Expected a name after \"" + word + "\", as in " + word + ".web.", written);
             }
             name = get.name();
             steps.pop();
@@ -129,7 +137,10 @@ public final class AddressReader {
                 path(steps, scope)));
     }
 
-    /** The blocks that ask for resources of a kind beside their own: a node is written in its host's. */
+    /**
+     * Returns the block type that declares resources of the given kind in addition to its own, or null. For example, a
+     * node is declared inside a {@code host} block.
+     */
     private @Nullable BlockType holder(String kind) {
         return types.values().stream()
                 .filter(each -> each.kinds().contains(kind))
@@ -137,7 +148,7 @@ public final class AddressReader {
                 .orElse(null);
     }
 
-    /** The name of a module, with its key, as an address writes it. */
+    /** Consumes a module name and its optional key from the steps, and returns them in address syntax. */
     private Optional<String> module(Deque<Expression> steps, Scope scope) {
         if (!(steps.peek() instanceof GetAttribute name)) {
             return Optional.empty();
@@ -150,7 +161,10 @@ public final class AddressReader {
         return key(index.key(), scope).map(key -> "module." + name.name() + "[" + key + "]");
     }
 
-    /** A path of names and keys, such as {@code update.delay} or {@code labels["size"]}; each step as {@code .name} or {@code ["key"]}. */
+    /**
+     * Parses an attribute path, such as {@code update.delay} or {@code labels["size"]}. Each step is returned as {@code
+     * .name} or {@code ["key"]}.
+     */
     public Optional<List<String>> path(Expression written, Scope scope) {
         Deque<Expression> steps = new ArrayDeque<>();
         Expression at = parsed(written);
@@ -161,7 +175,7 @@ public final class AddressReader {
             } else if (at instanceof GetIndex get && get.key() instanceof Literal.Text) {
                 at = get.source();
             } else {
-                return wrong("Here must be an attribute, such as image or labels[\"size\"].", written);
+                return wrong("Expected an attribute name, such as image or labels[\"size\"].", written);
             }
         }
         List<String> path = new ArrayList<>(List.of("." + ((Variable) at).name()));
@@ -181,7 +195,7 @@ public final class AddressReader {
         return path;
     }
 
-    /** A key as an address writes it. */
+    /** Evaluates an instance key and returns it in address syntax. */
     private Optional<String> key(Expression written, Scope scope) {
         Optional<Value> value = evaluation.value(written, scope);
         if (value.isEmpty()) {
@@ -197,11 +211,14 @@ public final class AddressReader {
                     Value.Entries _,
                     Value.Later _,
                     Value.Secret _,
-                    Value.Masked _ -> wrong("A key must be text or a number that is known.", written);
+                    Value.Masked _ -> wrong("A key must be a string or a number that is known at plan time.", written);
         };
     }
 
-    /** YAML and JSON write references as text. */
+    /**
+     * Parses a string literal as an expression, because YAML and JSON write references as strings. Returns any other
+     * expression unchanged.
+     */
     private Expression parsed(Expression written) {
         if (!(written instanceof Literal.Text text)) {
             return written;

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads blocks of a condition and its message: {@code precondition}, {@code postcondition}, {@code assert}. */
+/**
+ * Reads blocks that consist of a condition and an error message: {@code precondition}, {@code postcondition} and {@code
+ * assert}.
+ */
 public final class ConditionReader {
     private static final Set<String> ATTRIBUTES = Set.of("condition", "error_message");
 
@@ -24,7 +27,7 @@ public final class ConditionReader {
         this.evaluation = evaluation;
     }
 
-    /** All blocks of this word; what is wrong with one is reported. */
+    /** Reads all nested blocks of the given type. Invalid blocks are reported and skipped. */
     public List<Condition> all(Block outer, String word, Scope scope) {
         return outer.body().blocks(word).stream()
                 .flatMap(block -> one(block, scope).stream())
@@ -38,7 +41,7 @@ public final class ConditionReader {
         if (condition.isEmpty() || message.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Missing attribute",
-                    "A block \"" + block.type() + "\" needs \"condition\" and \"error_message\".",
+                    "The \"" + block.type() + "\" block requires the attributes \"condition\" and \"error_message\".",
                     block.header()));
             return Optional.empty();
         }

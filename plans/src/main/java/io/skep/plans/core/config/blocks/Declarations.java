@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** What the documents of a topology declare, sorted by kind and name; nothing is evaluated yet. */
+/** The unevaluated declarations of a topology's documents, indexed by kind and name. */
 public final class Declarations {
-    /** The name of the resource of a block without label: {@code swarm.cluster}. */
+    /** The resource name of a block without a label, as in {@code swarm.cluster}. */
     public static final String ONLY_NAME = "cluster";
 
 
@@ -61,7 +61,10 @@ public final class Declarations {
         body.blocks().forEach(block -> warnAboutForEach(block.body()));
     }
 
-    /** Whether a variable may be sensitive. The flag is not evaluated yet, so anything but a literal false counts. */
+    /**
+     * Returns whether any variable may be sensitive. The flag is not evaluated yet, so anything but a literal false
+     * counts.
+     */
     public boolean hasSensitiveVariable() {
         return variables.values().stream()
                 .flatMap(block -> block.body().attribute("sensitive").stream())
@@ -88,17 +91,20 @@ public final class Declarations {
         return policies;
     }
 
-    /** Blocks of registered types by type and label; a block without label is under {@link Declarations#ONLY_NAME}. */
+    /**
+     * Returns the blocks of registered types by type and label. A block without a label is stored under {@link
+     * Declarations#ONLY_NAME}.
+     */
     public SortedMap<String, SortedMap<String, Block>> blocks() {
         return blocks;
     }
 
-    /** The {@code skep} blocks; more than one was reported. */
+    /** Returns the {@code skep} blocks. If there is more than one, an error has already been reported. */
     public List<Block> settings() {
         return settings;
     }
 
-    /** The blocks of {@link io.skep.plans.core.config.eval.DirectivesReader#WORDS}, in the order written. */
+    /** Returns the {@code moved}, {@code removed} and {@code import} blocks in source order. */
     public List<Block> directions() {
         return directions;
     }
@@ -111,7 +117,7 @@ public final class Declarations {
         for (AttributeSyntax attribute : body.attributes()) {
             Diagnostic diagnostic = Diagnostic.error(
                     "Unexpected attribute",
-                    "At the top of a topology there are only blocks, and \"" + attribute.name() + "\" is an attribute.",
+                    "Only blocks are allowed at the top level of a topology, but \"" + attribute.name() + "\" is an attribute.",
                     attribute.nameRange());
             diagnostics.add(NameSuggester.hint(attribute.name(), known())
                     .map(diagnostic::withHint)
@@ -122,8 +128,8 @@ public final class Declarations {
 
     private void collect(Block block) {
         switch (block.type()) {
-            case "skep" -> settings(block);
-            case "locals" -> locals(block);
+            case "skep" -> addSettings(block);
+            case "locals" -> addLocals(block);
             case "variable" -> named(block, variables);
             case "output" -> named(block, outputs);
             case "module" -> named(block, modules);
@@ -137,7 +143,7 @@ public final class Declarations {
         }
     }
 
-    private void settings(Block block) {
+    private void addSettings(Block block) {
         unlabelled(block);
         if (!settings.isEmpty()) {
             duplicate(block, settings.getFirst().header());
@@ -145,13 +151,13 @@ public final class Declarations {
         settings.add(block);
     }
 
-    private void locals(Block block) {
+    private void addLocals(Block block) {
         unlabelled(block);
         block.body()
                 .blocks()
                 .forEach(inner -> diagnostics.error(
                         "Unexpected block",
-                        "Local values are attributes: write " + inner.type() + " = { ... }.",
+                        "Local values must be attributes. Write " + inner.type() + " = { ... }.",
                         inner.header()));
         for (AttributeSyntax attribute : block.body().attributes()) {
             AttributeSyntax first = locals.putIfAbsent(attribute.name(), attribute);
@@ -168,7 +174,7 @@ public final class Declarations {
         BlockType type = types.get(block.type());
         if (type == null) {
             Diagnostic diagnostic = Diagnostic.error(
-                    "Unknown block", "A topology has no block \"" + block.type() + "\".", block.typeRange());
+                    "Unknown block", "There is no block type \"" + block.type() + "\".", block.typeRange());
             diagnostics.add(TerraformBlocks.hint(block.type())
                     .or(() -> NameSuggester.hint(block.type(), known()))
                     .map(diagnostic::withHint)
@@ -191,7 +197,7 @@ public final class Declarations {
         if (block.labels().size() != 1) {
             diagnostics.error(
                     "Wrong number of labels",
-                    "A block \"" + block.type() + "\" has one label, its name: " + block.type() + " \"NAME\" { ... }.",
+                    "The \"" + block.type() + "\" block requires exactly one label, its name: " + block.type() + " \"NAME\" { ... }.",
                     block.header());
             return;
         }
@@ -199,7 +205,7 @@ public final class Declarations {
         if (!ValuePrinter.isName(name)) {
             diagnostics.error(
                     "Invalid name",
-                    "A name begins with a letter and holds letters, digits, _ and -.",
+                    "A name must start with a letter and may contain only letters, digits, underscores and dashes.",
                     block.labels().getFirst().range());
             return;
         }
@@ -213,13 +219,13 @@ public final class Declarations {
         if (!block.labels().isEmpty()) {
             diagnostics.error(
                     "Unexpected label",
-                    "The block \"" + block.type() + "\" has no label.",
+                    "The \"" + block.type() + "\" block does not take a label.",
                     block.labels().getFirst().range());
         }
     }
 
     private void duplicate(Block block, SourceRange first) {
-        diagnostics.error("Duplicate block", block.title() + " is already written at " + first + ".", block.header());
+        diagnostics.error("Duplicate block", block.title() + " is already declared at " + first + ".", block.header());
     }
 
     private Set<String> known() {

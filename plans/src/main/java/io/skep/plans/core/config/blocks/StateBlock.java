@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The block {@code skep { state { ... } }}. It is needed before the state and with it everything else is known, so that its expressions can
- * name variables only.
+ * Reads the {@code skep { state { ... } }} block. The block is needed before the state or anything else is known, so
+ * its expressions may reference only variables.
  */
 public final class StateBlock {
     private static final String ENCRYPTION = "encryption";
@@ -34,13 +34,13 @@ public final class StateBlock {
     private final EvaluationState evaluation;
     private final Scope scope;
 
-    /** With a scope of variables. */
+    /** Creates a reader that evaluates expressions in a scope that contains only variables. */
     public StateBlock(EvaluationState evaluation, Scope scope) {
         this.evaluation = evaluation;
         this.scope = scope;
     }
 
-    /** What the blocks {@code skep} say; what is wrong with them is reported. */
+    /** Returns the state settings in the given {@code skep} blocks, and reports any errors in them. */
     public StateSettings read(List<Block> settings, String topology, String workspace) {
         List<Block> found = settings.stream()
                 .flatMap(each -> each.body().blocks("state").stream())
@@ -53,9 +53,9 @@ public final class StateBlock {
                 .attributes()
                 .forEach(attribute -> evaluation.report(Diagnostic.error(
                                 "Unknown attribute",
-                                "The block \"state\" has no attributes, only blocks.",
+                                "The \"state\" block accepts only nested blocks, not attributes.",
                                 attribute.nameRange())
-                        .withHint("The place where the state is kept is a block: state { postgres { url = ... } }")));
+                        .withHint("Configure the backend as a block: state { postgres { url = ... } }")));
         List<Block> encryption = state.body().blocks(ENCRYPTION);
         List<Block> places = state.body().blocks().stream()
                 .filter(each -> !each.type().equals(ENCRYPTION))
@@ -71,7 +71,7 @@ public final class StateBlock {
         blocks.stream()
                 .skip(1)
                 .forEach(second -> evaluation.report(Diagnostic.error(
-                        "Duplicate block", "There is " + blocks.getFirst().title() + " already.", second.header())));
+                        "Duplicate block", blocks.getFirst().title() + " is already declared.", second.header())));
         return blocks.getFirst();
     }
 
@@ -80,7 +80,7 @@ public final class StateBlock {
         block.body()
                 .blocks()
                 .forEach(inner -> evaluation.report(
-                        Diagnostic.error("Unknown block", block.title() + " has no blocks.", inner.header())));
+                        Diagnostic.error("Unknown block", block.title() + " does not accept nested blocks.", inner.header())));
         block.body()
                 .attributes()
                 .forEach(attribute -> text(attribute, false).ifPresent(text -> words.put(attribute.name(), text)));
@@ -108,8 +108,8 @@ public final class StateBlock {
                 .toList();
         if (given.size() > 1) {
             evaluation.report(Diagnostic.error(
-                    "Two keys",
-                    "A key is a passphrase, a passphrase_file or a program: one of them.",
+                    "Conflicting key sources",
+                    "Set only one of passphrase, passphrase_file and program.",
                     given.get(1).nameRange()));
         }
         return given.isEmpty() ? Optional.empty() : key(given.getFirst());
@@ -136,12 +136,17 @@ public final class StateBlock {
         }
         value.ifPresent(_ -> evaluation.report(Diagnostic.error(
                 "Invalid program",
-                "A program is a list of words, none of them sensitive: program = [\"./key.sh\", \"shop\"].",
+                "\"program\" must be a list of non-sensitive strings, as in program = [\"./key.sh\", \"shop\"].",
                 attribute.expression().range())));
         return Optional.empty();
     }
 
-    /** A text that is not null; one that must be a secret, since the topology's text is kept in plans, or must be none. */
+    /**
+     * Evaluates an attribute to a string, or returns empty if it is null or invalid.
+     *
+     * @param secret true if the value must be sensitive, because saved plans contain the topology's source; false if it
+     *     must not be sensitive
+     */
     private Optional<String> text(AttributeSyntax attribute, boolean secret) {
         Optional<Value> value = value(attribute).filter(each -> !(OpaqueValues.revealed(each) instanceof Nothing));
         if (value.isEmpty()) {
@@ -152,13 +157,12 @@ public final class StateBlock {
                     secret
                             ? Diagnostic.error(
                                             "Secret in the topology",
-                                            "The passphrase must not stand in a file that is read, kept and planned with.",
+                                            "The passphrase must not be written in a topology file, because saved plans contain these files.",
                                             attribute.expression().range())
                                     .withHint(
-                                            "Name a variable with sensitive = true, or leave the attribute out and set"
-                                                    + " SKEP_STATE_PASSPHRASE.")
+                                            "Use a variable with sensitive = true, or remove the attribute and set SKEP_STATE_PASSPHRASE.")
                             : Diagnostic.error(
-                                    "Unexpected secret",
+                                    "Unexpected sensitive value",
                                     "\"" + attribute.name() + "\" is shown in messages, so it cannot be sensitive.",
                                     attribute.expression().range()));
             return Optional.empty();
@@ -167,7 +171,7 @@ public final class StateBlock {
         if (text.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
-                    "\"" + attribute.name() + "\" must be a text that is known before anything else.",
+                    "\"" + attribute.name() + "\" must be a string that is known before the state is read.",
                     attribute.expression().range()));
         }
         return text;

@@ -2,7 +2,7 @@ package io.skep.plans.core.config.blocks;
 
 import java.util.Optional;
 
-/** Terraform's top-level blocks that a topology does not have, each with what to write instead. */
+/** Suggests what to write instead of a top-level Terraform block that a topology does not support. */
 final class TerraformBlocks {
 
     private TerraformBlocks() {}

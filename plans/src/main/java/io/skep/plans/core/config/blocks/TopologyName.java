@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The block {@code skep { name = "..." }}, and the name of a topology that has none. */
+/** Determines a topology's name from {@code skep { name = "..." }}, or from its directory if no name is declared. */
 public final class TopologyName {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,62}");
@@ -27,7 +27,9 @@ public final class TopologyName {
         this.evaluation = evaluation;
     }
 
-    /** The written name, else the folder's; in a workspace other than the usual one with its name behind. */
+    /**
+     * Returns the declared name, or else the directory's, with the suffix of a workspace other than the default one.
+     */
     public String of(Path folder, String workspace) {
         return StateSettings.nameInWorkspace(of(folder).text(), workspace);
     }
@@ -45,7 +47,7 @@ public final class TopologyName {
                     default -> {
                         evaluation.report(Diagnostic.error(
                                 "Invalid name",
-                                "The name of a topology is a plain string of letters, digits, _ . and -.",
+                                "The topology name must be a literal string of letters, digits, underscores, periods and dashes.",
                                 attribute.expression().range()));
                         yield Optional.empty();
                     }
@@ -53,7 +55,7 @@ public final class TopologyName {
         return new StateSettings.Name(written.orElseGet(() -> fromFolder(folder)), written.isPresent());
     }
 
-    /** The name of a topology that has none. */
+    /** Derives a valid topology name from the name of a directory. */
     public static String fromFolder(Path folder) {
         String name = Optional.ofNullable(folder.toAbsolutePath().normalize().getFileName())
                 .map(Path::toString)

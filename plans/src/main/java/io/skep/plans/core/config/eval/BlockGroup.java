@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The root named like a block type, {@code host}: its blocks by name. Using one needs its resource. */
+/**
+ * The scope root for a block type, such as {@code host}. Its members are the blocks by name. Referencing a block adds a
+ * dependency on its resource.
+ */
 final class BlockGroup implements Root.Group {
 
     private final String type;

@@ -15,10 +15,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** One instance of a block, evaluated. */
+/** One evaluated instance of a block. */
 record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> needs, Lifecycle lifecycle) {
 
-    /** The same with its lifecycle and what that needs. */
+    /** Returns a copy with the given lifecycle and the additional dependencies of that lifecycle. */
     BlockInstance with(Lifecycle read, SortedSet<Address> more) {
         TreeSet<Address> all = new TreeSet<>(needs);
         all.addAll(more);
@@ -26,8 +26,8 @@ record BlockInstance(Address address, DecodedBody decoded, SortedSet<Address> ne
     }
 
     /**
-     * What a reference to it is: its attributes, the outputs it will have, its name, and under {@link
-     * AttributeConversion#RESOURCE_KEY} its address.
+     * Returns the value of a reference to this instance: its attributes, its outputs as unknown values, its name, and
+     * its address under {@link AttributeConversion#RESOURCE_KEY}.
      */
     Entries referred(List<String> outputs) {
         TreeMap<String, Value> value = new TreeMap<>(decoded.values().entries());

@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** A block of a topology with its instances, computed when the first reference asks for them. */
+/** A top-level block and its instances. The instances are evaluated lazily, on first use. */
 final class BlockInstances {
 
 
@@ -45,7 +45,10 @@ final class BlockInstances {
     private final Lazy<List<BlockInstance>> instances;
     private final Lazy<References> references;
     private final Repetition repetition;
-    /** Filled once somebody asks: thousands of blocks may each depend on one of thousands of instances. */
+    /**
+     * An index that is filled on first use, because thousands of blocks may each depend on one of thousands of
+     * instances.
+     */
     private final Map<String, Address> byWrittenKey = new HashMap<>();
 
     BlockInstances(
@@ -77,7 +80,7 @@ final class BlockInstances {
         return block;
     }
 
-    /** {@code host.web}. */
+    /** Returns the block's name for messages, such as {@code host.web}. */
     private String title() {
         return place.full(type.named() ? type.name() + "." + name() : type.name());
     }
@@ -86,19 +89,22 @@ final class BlockInstances {
         return block.labels().isEmpty() ? Declarations.ONLY_NAME : block.labels().getFirst().text();
     }
 
-    /** The instances; empty where something is wrong with one, which is then reported. */
+    /** Returns the instances. Reports errors and returns empty if any instance is invalid. */
     Optional<List<BlockInstance>> find() {
         return instances.find();
     }
 
-    /** The addresses of all instances; reports and fails where they cannot be told. */
+    /** Returns the addresses of all instances. Reports errors and throws if the instances cannot be evaluated. */
     List<Address> addresses() {
         List<Address> addresses = new ArrayList<>();
         instances.get().forEach(instance -> addresses.add(instance.address()));
         return addresses;
     }
 
-    /** The address of the instance with a key, written as in {@link Address#key}; fails like {@link #addresses}. */
+    /**
+     * Returns the address of the instance with the given key, in the syntax of {@link Address#key}. Throws like {@link
+     * #addresses}.
+     */
     Optional<Address> address(String key) {
         if (byWrittenKey.isEmpty()) {
             addresses().forEach(each -> each.key().ifPresent(written -> byWrittenKey.put(written, each)));
@@ -106,7 +112,10 @@ final class BlockInstances {
         return Optional.ofNullable(byWrittenKey.get(key));
     }
 
-    /** What a reference to this block is; the one who refers needs its resource, or that of the element taken. */
+    /**
+     * Returns the value of a reference to this block. Records a dependency on the instance that {@code element}
+     * selects, or else on all instances.
+     */
     Value referred(Optional<Value> element) {
         References all = references.get();
         Optional<Address> one =
@@ -119,7 +128,7 @@ final class BlockInstances {
         return all.value();
     }
 
-    /** What references need to know, computed once however many there are. */
+    /** The data that references to this block use, computed once and shared by all of them. */
     private record References(Value value, Map<String, Address> byKey) {}
 
     private References references() {
@@ -175,11 +184,14 @@ final class BlockInstances {
         return right ? Optional.of(computed) : Optional.empty();
     }
 
-    /** Whether names are right in a block of which there is no instance now: what stands there may be used tomorrow. */
+    /**
+     * Checks the attribute and block names of a block that has no instances, and returns whether they are valid. The
+     * block may have instances later.
+     */
     private boolean unused() {
         Body body = bodyWithoutLifecycle();
         if (DynamicBlocks.standsIn(body)) {
-            return true; // which blocks a dynamic one makes is known with its values only
+            return true; // the blocks that a dynamic block generates depend on its values
         }
         Diagnostics found = new Diagnostics();
         SchemaDecoder.decode(body, type.schema(), block.title(), block.header(), META, _ -> Optional.empty(), found);
@@ -187,7 +199,9 @@ final class BlockInstances {
         return !found.hasErrors();
     }
 
-    /** The instance with its lifecycle, whose expressions may refer to it as {@code self}. */
+    /**
+     * Returns the instance with its evaluated lifecycle, whose expressions may reference the instance as {@code self}.
+     */
     private BlockInstance guided(BlockInstance instance, Scope inner) {
         if (!hasLifecycle()) {
             return instance;

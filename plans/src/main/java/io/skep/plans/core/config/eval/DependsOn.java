@@ -28,8 +28,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The meta-argument {@code depends_on}: a list of references to blocks or instances, or of their addresses as strings.
- * They order things and are not evaluated.
+ * Resolves the {@code depends_on} meta-argument: a list of references to blocks or instances, or of their addresses as
+ * strings. The references only affect ordering and are not evaluated.
  */
 final class DependsOn {
 
@@ -49,7 +49,9 @@ final class DependsOn {
         this.evaluation = evaluation;
     }
 
-    /** The addresses a block depends on, and the module it stands in; what is wrong with its list is reported. */
+    /**
+     * Returns the explicit dependencies of a block and of the modules that contain it. Invalid list items are reported.
+     */
     SortedSet<Address> addresses(Block block) {
         TreeSet<Address> addresses = new TreeSet<>(place.needs());
         Optional<AttributeSyntax> attribute = block.body().attribute("depends_on");
@@ -70,7 +72,7 @@ final class DependsOn {
         Expression item = written instanceof Literal.Text text ? parsed(text) : written;
         List<Reference> references = ReferenceFinder.in(item);
         if (references.size() != 1 || !isTraversal(item)) {
-            report("Here must be a reference to a block, such as host.web.", written);
+            report("Expected a reference to a block, such as host.web.", written);
             return List.of();
         }
         Reference reference = references.getFirst();
@@ -79,7 +81,7 @@ final class DependsOn {
         }
         Map<String, BlockInstances> named = blocks.get(reference.root());
         if (named == null) {
-            report("There are no blocks \"" + reference.root() + "\" to depend on.", written);
+            report("There is no block type \"" + reference.root() + "\" to depend on.", written);
             return List.of();
         }
         String name = reference.names().isEmpty()
@@ -99,7 +101,7 @@ final class DependsOn {
         return instances(block, key(item), written);
     }
 
-    /** A name with attributes and keys that are written out: nothing is computed here. */
+    /** Returns whether an expression is a static traversal: a name followed only by attributes and literal keys. */
     private static boolean isTraversal(Expression item) {
         return item instanceof Variable
                 || (item instanceof GetAttribute attribute && isTraversal(attribute.source()))
@@ -117,19 +119,19 @@ final class DependsOn {
         return List.copyOf(calls.addresses());
     }
 
-    /** All instances, or the one of the key. */
+    /** Returns the instance with the given key, or all instances if there is no key. */
     private List<Address> instances(BlockInstances block, Optional<String> key, Expression written) {
         if (key.isEmpty()) {
             return block.addresses();
         }
         Optional<Address> one = block.address(key.get());
         if (one.isEmpty()) {
-            report("There is no instance [" + key.get() + "] of this block.", written);
+            report("The referenced block has no instance [" + key.get() + "].", written);
         }
         return one.stream().toList();
     }
 
-    /** The key as an address writes it. */
+    /** Returns the literal key of a reference in address syntax, or empty if it has none. */
     private static Optional<String> key(Expression item) {
         if (!(item instanceof GetIndex get)) {
             return Optional.empty();

@@ -29,10 +29,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the blocks {@code moved}, {@code removed}, {@code import} and {@code check}. */
+/**
+ * Reads the {@code moved}, {@code removed}, {@code import} and {@code check} blocks and the output preconditions of one
+ * module.
+ */
 final class DirectivesReader {
 
-    /** The words for blocks without a label. */
+    /** The types of the directive blocks that take no label. */
     static final Set<String> WORDS = Set.of("moved", "removed", "import");
 
     private final EvaluationState evaluation;
@@ -41,7 +44,7 @@ final class DirectivesReader {
     private final ModuleLocation place;
     private final Gathered gathered;
 
-    /** What was read in all modules. */
+    /** Collects the directives of all modules. */
     static final class Gathered {
         private final List<Move> moves = new ArrayList<>();
         private final List<Removal> removals = new ArrayList<>();
@@ -63,7 +66,7 @@ final class DirectivesReader {
         this.scope = scope;
     }
 
-    /** Reads blocks of these words, and checks and outputs by their names. */
+    /** Reads the unlabeled directive blocks, the named {@code check} blocks and the preconditions of the outputs. */
     void read(List<Block> blocks, SortedMap<String, Block> named, SortedMap<String, Block> outputs) {
         for (Block block : blocks) {
             switch (block.type()) {
@@ -77,7 +80,7 @@ final class DirectivesReader {
             AllowedNames.check(block, Set.of(), Set.of("assert"), evaluation);
             if (block.body().blocks("assert").isEmpty()) {
                 evaluation.report(
-                        Diagnostic.error("Missing block", "A check needs a block assert { ... }.", block.header()));
+                        Diagnostic.error("Missing block", "A check block requires at least one assert { ... } block.", block.header()));
             }
             gathered.checks.add(
                     new Check(place.full(name), new ConditionReader(evaluation).all(block, "assert", scope)));
@@ -105,11 +108,10 @@ final class DirectivesReader {
         String place = block.header().toString();
         if (!from.get().type().name().equals(to.get().type().name())) {
             wrong(
-                    "A " + from.get().type().name() + " cannot become a "
-                            + to.get().type().name() + ".",
+                    "Cannot move a resource of type " + from.get().type().name() + " to an address of type " + to.get().type().name() + ".",
                     block);
         } else if (from.get().address().equals(to.get().address())) {
-            wrong("It moves " + from.get().address() + " to itself.", block);
+            wrong("Cannot move " + from.get().address() + " to itself.", block);
         } else {
             from.get()
                     .type()
@@ -126,7 +128,7 @@ final class DirectivesReader {
             return;
         }
         if (from.equals(to) || to.get().isBelow(from.get().toString())) {
-            wrong("It moves " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
+            wrong("Cannot move " + from.get() + (from.equals(to) ? " to" : " into") + " itself.", block);
         } else {
             gathered.moves.add(new Move(from.get(), to.get(), block.header().toString()));
         }
@@ -142,7 +144,7 @@ final class DirectivesReader {
     private Optional<Address> module(Block block, String name) {
         Optional<Expression> written = attribute(block, name).map(AttributeSyntax::expression);
         if (written.isPresent() && !addresses.isModule(written.get())) {
-            wrong("A module can become another module only; \"" + name + "\" names none.", block);
+            wrong("A module can be moved only to another module, but \"" + name + "\" is not a module address.", block);
             return Optional.empty();
         }
         return written.flatMap(each -> addresses.moduleAt(each, scope));
@@ -187,7 +189,7 @@ final class DirectivesReader {
                             .flatMap(Conversions::toText)
                             .map(Value.Text::text);
                     if (id.isEmpty()) {
-                        wrong("\"id\" must be text that is known before anything is made.", block);
+                        wrong("\"id\" must be a string that is known at plan time.", block);
                     }
                     if (to.isPresent() && id.isPresent()) {
                         Import old = gathered.imports.put(
@@ -203,7 +205,7 @@ final class DirectivesReader {
     private Optional<Named> address(Block block, String name, Scope inner) {
         Optional<Named> named = attribute(block, name).flatMap(each -> addresses.read(each.expression(), inner));
         if (named.isPresent() && !named.get().path().isEmpty()) {
-            wrong("\"" + name + "\" names a resource, not an attribute of it.", block);
+            wrong("\"" + name + "\" must refer to a resource, not to one of its attributes.", block);
             return Optional.empty();
         }
         boolean whole = named.filter(
@@ -211,8 +213,7 @@ final class DirectivesReader {
                 .isEmpty();
         if (!whole && !block.type().equals("import")) {
             wrong(
-                    named.get().address() + " goes with the "
-                            + named.get().type().name() + " it is written in; name that.",
+                    named.get().address() + " belongs to the " + named.get().type().name() + " block that declares it. Use the address of that block instead.",
                     block);
             return Optional.empty();
         }
@@ -224,7 +225,7 @@ final class DirectivesReader {
         if (attribute.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Missing attribute",
-                    "A block \"" + block.type() + "\" needs the attribute \"" + name + "\".",
+                    "The \"" + block.type() + "\" block requires the attribute \"" + name + "\".",
                     block.header()));
         }
         return attribute;

@@ -29,8 +29,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes out blocks {@code dynamic "mount" { for_each = ... content { ... } }}: one block for each element, whose
- * expressions see the element under the block's name, or that of {@code iterator}. As HCL's extension of that name does.
+ * Expands blocks of the form {@code dynamic "mount" { for_each = ... content { ... } }}, like HCL's dynamic block
+ * extension. One block is generated for each element. Its expressions access the element under the block's label, or
+ * under the name that {@code iterator} sets.
  */
 final class DynamicBlocks {
 
@@ -47,22 +48,22 @@ final class DynamicBlocks {
         this.evaluation = evaluation;
     }
 
-    /** The scope of an expression that stands in what was written out; the given one for all others. */
+    /** Returns the scope of an expression in a generated block, or the fallback scope for any other expression. */
     Scope scope(Expression expression, Scope otherwise) {
         return scopes.getOrDefault(expression, otherwise);
     }
 
-    /** Whether everything could be written out; what could not was reported. */
+    /** Returns whether every dynamic block was expanded. Failures have already been reported. */
     boolean complete() {
         return complete;
     }
 
-    /** The body with all dynamic blocks in it written out, however deep they are. */
+    /** Returns the body with its dynamic blocks expanded at every depth. */
     Body written(Body body, Scope scope) {
         return standsIn(body) ? inside(body, scope, false) : body;
     }
 
-    /** Whether one stands in a body, however deep. */
+    /** Returns whether a body contains a dynamic block at any depth. */
     static boolean standsIn(Body body) {
         for (Block inner : body.blocks()) {
             if (inner.type().equals(TopologyShapes.DYNAMIC) || standsIn(inner.body())) {
@@ -91,7 +92,7 @@ final class DynamicBlocks {
         Optional<AttributeSyntax> each = dynamic.body().attribute("for_each");
         if (content.isEmpty() || each.isEmpty()) {
             if (each.isEmpty()) {
-                wrong("Missing attribute", "A dynamic block needs the attribute \"for_each\".", dynamic.header());
+                wrong("Missing attribute", "A dynamic block requires the attribute \"for_each\".", dynamic.header());
             }
             return List.of();
         }
@@ -113,14 +114,14 @@ final class DynamicBlocks {
         if (dynamic.labels().size() != 1) {
             wrong(
                     "Wrong number of labels",
-                    "A dynamic block has one label, the kind of block it makes: dynamic \"mount\" { ... }.",
+                    "A dynamic block requires exactly one label, the type of block to generate: " + "dynamic \"mount\" { ... }.",
                     dynamic.header());
             return Optional.empty();
         }
         if (contents.size() != 1) {
             wrong(
                     "Missing block",
-                    "A dynamic block has one block content { ... }, and this has " + contents.size() + ".",
+                    "A dynamic block requires exactly one content { ... } block, but has " + contents.size() + ".",
                     dynamic.header());
             return Optional.empty();
         }
@@ -137,12 +138,15 @@ final class DynamicBlocks {
         }
         wrong(
                 "Invalid iterator",
-                "\"iterator\" is a plain name, under which the content sees the element.",
+                "\"iterator\" must be a bare name. The content block uses it to access the current element.",
                 written.get().expression().range());
         return otherwise;
     }
 
-    /** Key and value of each element, as {@code mount.key} and {@code mount.value} will be. */
+    /**
+     * Returns the key and value of each element, which the content accesses as {@code mount.key} and {@code
+     * mount.value}.
+     */
     private List<Entries> elements(AttributeSyntax each, Scope scope) {
         Expression written = each.expression();
         Optional<Value> value = evaluation.value(written, scope);
@@ -161,21 +165,21 @@ final class DynamicBlocks {
             case Value.Text _, Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Masked _ ->
                 wrong(
                         "Invalid for_each",
-                        "\"for_each\" must be a list, a set or a map, and this is " + ValuePrinter.kind(value.get()) + ".",
+                        "\"for_each\" must be a list, a set or a map, but is " + ValuePrinter.kind(value.get()) + ".",
                         written.range());
             case Value.Secret _ ->
                 wrong(
                         "Sensitive value in for_each",
-                        "A plan shows how many blocks there are, so a sensitive value cannot decide on them.",
+                        "A sensitive value cannot be used in \"for_each\", because the plan shows the number of blocks.",
                         written.range());
             case Value.Later _ ->
                 wrong(
                         "for_each known only after apply",
-                        "How many blocks there are must be known before anything is made.",
+                        "The number of generated blocks must be known at plan time.",
                         written.range());
         }
         if (elements.size() > MOST) {
-            wrong("Invalid for_each", "A dynamic block makes at most " + MOST + " blocks.", written.range());
+            wrong("Invalid for_each", "A dynamic block can generate at most " + MOST + " blocks.", written.range());
             return List.of();
         }
         return elements;
@@ -193,7 +197,7 @@ final class DynamicBlocks {
         if (!(written.get().expression() instanceof TupleConstructor list)) {
             wrong(
                     "Invalid labels",
-                    "\"labels\" is a list of strings.",
+                    "\"labels\" must be a list of strings.",
                     written.get().expression().range());
             return Optional.empty();
         }
@@ -203,7 +207,7 @@ final class DynamicBlocks {
             Optional<Value.Text> text =
                     value.filter(known -> !OpaqueValues.isLater(known)).flatMap(Conversions::toText);
             if (text.isEmpty()) {
-                wrong("Invalid labels", "A label is a string that is known while planning.", item.range());
+                wrong("Invalid labels", "A label must be a string that is known at plan time.", item.range());
                 return Optional.empty();
             }
             labels.add(new Label(text.get().text(), item.range()));
@@ -211,7 +215,7 @@ final class DynamicBlocks {
         return Optional.of(labels);
     }
 
-    /** An expression of its own for each element, so that each can have its scope. */
+    /** Copies an attribute with a distinct expression object, so that each element's copy can have its own scope. */
     private AttributeSyntax copy(AttributeSyntax attribute, Scope scope) {
         Expression own =
                 new Parentheses(attribute.expression(), attribute.expression().range());

@@ -27,8 +27,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Computes values again from their sources while a plan is applied: those that waited for outputs, and secrets that a
- * plan or state file holds only the source of. Pure but for the functions; every problem is a {@link UserError}.
+ * Re-evaluates values from their source expressions during apply. These are unknown values that depend on resource
+ * outputs, and sensitive values, for which a plan or state file stores only the expression. Pure except for the
+ * functions that the expressions call. Every failure is a {@link UserError}.
  */
 public final class ExpressionResolver {
 
@@ -45,10 +46,10 @@ public final class ExpressionResolver {
         }
     }
 
-    /** The outputs of resources that exist by now. */
+    /** Provides the outputs of the resources that exist so far. */
     @FunctionalInterface
     public interface Outputs {
-        /** The value of an output; empty where the resource or its output does not exist. */
+        /** Returns the value of an output, or empty if the resource or the output does not exist. */
         Optional<Value> output(Address resource, String name);
     }
 
@@ -57,8 +58,10 @@ public final class ExpressionResolver {
     private final Functions functions;
 
     /**
-     * @param variables the values of sensitive variables by name, in clear
-     * @param functions those of the topology's folder
+     * Creates a resolver.
+     *
+     * @param variables the plaintext values of the sensitive variables by name
+     * @param functions the functions, bound to the topology's directory
      */
     public ExpressionResolver(Outputs outputs, Map<String, Value> variables, Functions functions) {
         this.outputs = outputs;
@@ -67,8 +70,8 @@ public final class ExpressionResolver {
     }
 
     /**
-     * The value of one source, with outputs by their origin; empty where an output it waits for does not exist yet.
-     * What the executor of a plan calls.
+     * Evaluates a source expression, looking up outputs by their origin. Returns empty if a required output does not
+     * exist yet. The plan executor calls this method.
      */
     public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> existing) {
         ExpressionResolver now = new ExpressionResolver(
@@ -80,12 +83,12 @@ public final class ExpressionResolver {
             }
             return Optional.of(now.resolve(now.output(new Origin(reference.group(1), reference.group(2)))));
         } catch (MissingOutput _) {
-            // Not an error here: the caller tries again when more is done.
+            // This is not an error: the caller retries after more steps have finished.
             return Optional.empty();
         }
     }
 
-    /** The value with everything in it known; secrets stay secret. */
+    /** Returns the value with all unknown parts resolved. Sensitive values stay sensitive. */
     public Value resolve(Value value) {
         return switch (value) {
             case Later(Source source, var origins) ->
@@ -100,7 +103,7 @@ public final class ExpressionResolver {
         };
     }
 
-    /** The entries with everything in them known. */
+    /** Returns the entries with all unknown parts resolved. */
     public Entries resolve(Entries entries) {
         TreeMap<String, Value> resolved = new TreeMap<>();
         entries.entries().forEach((key, inner) -> resolved.put(key, resolve(inner)));
@@ -109,8 +112,7 @@ public final class ExpressionResolver {
 
     private Value output(Origin origin) {
         return outputs.output(Address.parse(origin.resource()), origin.output())
-                .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource()
-                        + " is needed, but it is not known. Plan again: skep plan"));
+                .orElseThrow(() -> new MissingOutput("The output \"" + origin.output() + "\" of " + origin.resource() + " is required but not known. Run `skep plan` again."));
     }
 
     private Value secret(Source source) {
@@ -128,8 +130,7 @@ public final class ExpressionResolver {
     private Value variable(String name) {
         Value value = variables.get(name);
         if (value == null) {
-            throw new UserError("The sensitive variable \"" + name + "\" is needed, and its value is stored nowhere."
-                    + " Give it again with -var " + name + "=... or SKEP_VAR_" + name);
+            throw new UserError("The sensitive variable \"" + name + "\" is required, and skep does not store its value." + " Set it again with -var " + name + "=... or SKEP_VAR_" + name + ".");
         }
         return value;
     }
@@ -141,9 +142,6 @@ public final class ExpressionResolver {
         Scope scope = Scope.ofValues(resolve(source.captured()).entries());
         return expression
                 .flatMap(parsed -> Evaluator.again(functions).evaluate(parsed, scope, problems))
-                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be computed: "
-                        + problems.list().stream()
-                                .map(problem -> problem.summary() + "; " + problem.detail())
-                                .collect(Collectors.joining(" "))));
+                .orElseThrow(() -> new UserError("\"" + source.expression() + "\" cannot be evaluated: " + problems.list().stream().map(problem -> problem.summary() + "; " + problem.detail()).collect(Collectors.joining(" "))));
     }
 }

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Expressions about a topology, one after the other: what {@code skep console} and tests ask. Used by one thread. */
+/**
+ * Evaluates expressions against a loaded topology, one at a time, for {@code skep console} and for tests. Not
+ * thread-safe.
+ */
 public final class ExpressionSession {
 
     private final Evaluator evaluator;
@@ -25,10 +28,10 @@ public final class ExpressionSession {
     private final Diagnostics evaluation;
 
     /**
-     * What an expression came to.
+     * The result of evaluating an expression.
      *
-     * @param value empty where it has none
-     * @param problems why, or what else was found wrong on the way
+     * @param value the value, or empty if evaluation failed
+     * @param problems the cause of a failure, and any other diagnostics reported during evaluation
      */
     public record Answer(Optional<Value> value, List<Diagnostic> problems) {}
 
@@ -39,10 +42,10 @@ public final class ExpressionSession {
     }
 
     /**
-     * The same about a later moment.
+     * Returns a session for a later point in time, at which more values are known.
      *
-     * @param known gives a value with every part that is known by then
-     * @param more names that the topology itself does not know
+     * @param known replaces the unknown parts of a value that have become known
+     * @param more additional names that the topology does not define
      */
     public ExpressionSession seeing(UnaryOperator<Value> known, Map<String, Value> more) {
         TreeMap<String, Root> roots = new TreeMap<>();
@@ -58,7 +61,7 @@ public final class ExpressionSession {
         return new ExpressionSession(evaluator, Scope.of(roots).withValues(more), evaluation);
     }
 
-    /** The value of an expression; {@code source} is one, as it was typed. */
+    /** Parses and evaluates {@code source}, which contains one expression as the user typed it. */
     public Answer answer(SourceFile source) {
         Diagnostics problems = new Diagnostics();
         Optional<Expression> parsed = HclSyntax.parseExpression(source, problems);
@@ -67,7 +70,7 @@ public final class ExpressionSession {
                 : parsed.map(this::answer).orElseGet(() -> new Answer(Optional.empty(), problems.list()));
     }
 
-    /** The value of an expression. */
+    /** Evaluates an expression. */
     public Answer answer(Expression expression) {
         int before = evaluation.list().size();
         Diagnostics problems = new Diagnostics();
@@ -76,12 +79,12 @@ public final class ExpressionSession {
         return new Answer(value, problems.list());
     }
 
-    /** The names in a group such as {@code var}; none where there is no such group. */
+    /** Returns the member names of a group such as {@code var}, or an empty collection if there is no such group. */
     public Collection<String> members(String root) {
         return scope.find(root).orElse(null) instanceof Root.Group group ? group.members() : List.of();
     }
 
-    /** The values of the first references in an expression, for people. */
+    /** Returns the values of the first references in an expression, for display in a diagnostic. */
     public List<DiagnosticValue> shown(Expression expression) {
         return Evaluator.shown(expression, scope);
     }

@@ -6,7 +6,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A group whose members have in them what is known by now, in place of what was known later when they were computed. */
+/**
+ * Wraps a group and replaces the unknown values in its members with the values that have become known since they were
+ * evaluated.
+ */
 record KnownGroup(Root.Group inner, UnaryOperator<Value> known) implements Root.Group {
 
     @Override

@@ -29,10 +29,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Reads the {@code lifecycle} block of one instance of a block. */
+/** Reads the {@code lifecycle} block of one block instance. */
 final class LifecycleReader {
 
-    /** The word for it. */
     static final String WORD = "lifecycle";
 
     private static final Set<String> ATTRIBUTES =
@@ -43,14 +42,19 @@ final class LifecycleReader {
     private final AddressReader addresses;
     private final Function<Address, List<Address>> instances;
 
-    /** @param instances all instances of a block, by its address without a key; empty where there is no such block */
+    /**
+     * Creates a reader.
+     *
+     * @param instances maps a block's address without a key to its instances, or to an empty list if there is no such
+     *     block
+     */
     LifecycleReader(EvaluationState evaluation, AddressReader addresses, Function<Address, List<Address>> instances) {
         this.evaluation = evaluation;
         this.addresses = addresses;
         this.instances = instances;
     }
 
-    /** The lifecycle; {@code self} is what the instance itself is. */
+    /** Evaluates the lifecycle of a block instance. Its expressions access the instance as {@code self}. */
     Lifecycle read(Block outer, Schema schema, Scope scope, Entries self) {
         List<Block> blocks = outer.body().blocks(WORD);
         if (blocks.isEmpty()) {
@@ -59,7 +63,7 @@ final class LifecycleReader {
         blocks.stream()
                 .skip(1)
                 .forEach(again -> evaluation.report(Diagnostic.error(
-                        "Duplicate block", outer.title() + " may have one block \"lifecycle\".", again.header())));
+                        "Duplicate block", outer.title() + " may have only one \"lifecycle\" block.", again.header())));
         Block block = blocks.getFirst();
         AllowedNames.check(block, ATTRIBUTES, BLOCKS, evaluation);
         Scope inner = scope.withValues(Map.of("self", self));
@@ -91,8 +95,7 @@ final class LifecycleReader {
         if (value.isPresent() && truth.isEmpty()) {
             evaluation.report(Diagnostic.error(
                     "Invalid attribute",
-                    "\"" + name + "\" must be true or false"
-                            + (value.get() instanceof Value.Later ? ", and is known only after apply." : "."),
+                    "\"" + name + "\" must be true or false" + (value.get() instanceof Value.Later ? ", but its value is known only after apply." : "."),
                     attribute.orElseThrow().expression().range()));
         }
         return truth.orElse(Values.bool(false));
@@ -155,7 +158,7 @@ final class LifecycleReader {
         }
         evaluation.report(Diagnostic.error(
                 "Invalid attribute",
-                "\"" + name + "\" must be a list" + (name.equals("ignore_changes") ? " or the word all." : "."),
+                "\"" + name + "\" must be a list" + (name.equals("ignore_changes") ? " or the keyword all." : "."),
                 attribute.get().expression().range()));
         return List.of();
     }

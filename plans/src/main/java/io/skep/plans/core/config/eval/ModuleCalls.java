@@ -27,8 +27,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A block {@code module "shop" { source = "./shop" ... }} with its instances: what stands in the folder, with the
- * arguments as its variables. Only folders beside the topology are sources; nothing is fetched.
+ * A {@code module "shop" { source = "./shop" ... }} block and its instances. Each instance evaluates the source
+ * directory with the block's arguments as its variables. Only local directories are supported as sources; nothing is
+ * downloaded.
  */
 final class ModuleCalls {
 
@@ -40,7 +41,7 @@ final class ModuleCalls {
     private final Repetition repetition;
     private final Lazy<List<Call>> calls;
 
-    /** One instance. */
+    /** One instance of the module. */
     private record Call(Address address, ModuleEvaluation module) {}
 
     ModuleCalls(Block block, ModuleEvaluation parent, EvaluationState evaluation) {
@@ -53,12 +54,12 @@ final class ModuleCalls {
         this.calls = new Lazy<>(address.toString(), block.header(), evaluation, () -> compute(address));
     }
 
-    /** The modules, one for each instance; empty where something is wrong, which is then reported. */
+    /** Returns the evaluation of each instance. Reports errors and returns an empty list if the call is invalid. */
     List<ModuleEvaluation> modules() {
         return calls.find().orElse(List.of()).stream().map(Call::module).toList();
     }
 
-    /** The addresses of all resources in it. */
+    /** Returns the addresses of all resources in all instances. */
     SortedSet<Address> addresses() {
         TreeSet<Address> all = new TreeSet<>();
         calls.get().forEach(call -> all.addAll(call.module().addresses()));
@@ -66,8 +67,8 @@ final class ModuleCalls {
     }
 
     /**
-     * What a reference to the module is: its outputs, or those of its instances. Of the outputs only the one taken is
-     * computed, so that two modules may use each other's outputs where these do not need each other.
+     * Returns the value of a reference to the module: its outputs, or those of its instances. Only the selected output
+     * is evaluated, so two modules may use each other's outputs as long as those outputs form no cycle.
      */
     Value referred(Optional<Value> element) {
         Optional<String> taken = element.flatMap(Conversions::toText).map(Value.Text::text);
@@ -99,7 +100,7 @@ final class ModuleCalls {
         Optional<Declarations> declarations = folder.flatMap(parent::declarations);
         if (folder.isPresent() && declarations.isEmpty()) {
             return wrong(
-                    "No such module", "The folder " + folder.get() + " holds no *.hcl file and no topology.", "source");
+                    "Module not found", "The directory " + folder.get() + " contains no *.hcl file or other topology file.", "source");
         }
         if (declarations.isEmpty() || !argumentsFit(declarations.get())) {
             return Optional.empty();
@@ -130,26 +131,25 @@ final class ModuleCalls {
         Optional<AttributeSyntax> source = block.body().attribute("source");
         if (source.isEmpty()) {
             evaluation.report(Diagnostic.error(
-                            "Missing attribute", block.title() + " does not say where it comes from.", block.header())
-                    .withHint("Write source = \"./FOLDER\" in it."));
+                            "Missing attribute", block.title() + " requires the attribute \"source\".", block.header())
+                    .withHint("Add source = \"./DIRECTORY\" to the block."));
             return Optional.empty();
         }
         if (!(source.get().expression() instanceof Literal.Text(String text, var _))
                 || !(text.startsWith("./") || text.startsWith("../"))) {
             evaluation.report(Diagnostic.error(
                             "Invalid source",
-                            "The source of a module is a folder beside the topology, written out: it begins with ./ or ../",
+                            "A module source must be a literal path to a local directory that starts with ./ or ../",
                             source.get().expression().range())
-                    .withHint("Copy a module from elsewhere into a folder of its own, and name that."));
+                    .withHint("To use a remote module, copy it into a local directory and set source to that path."));
             return Optional.empty();
         }
         String folder =
                 Path.of(parent.place().folder()).resolve(text).normalize().toString();
         if (parent.place().within(folder)) {
             return wrong(
-                    "Module in itself",
-                    "The module of the folder " + (folder.isEmpty() ? "of the topology" : folder)
-                            + " would hold itself without end.",
+                    "Recursive module call",
+                    "The module in " + (folder.isEmpty() ? "the topology's directory" : "the directory " + folder) + " calls itself, directly or indirectly.",
                     "source");
         }
         return Optional.of(folder);

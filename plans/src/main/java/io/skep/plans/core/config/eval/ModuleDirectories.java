@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The folders that modules come from, each read once however many modules come from it. A folder is named by its path
- * from the topology's: {@code modules/shop}, {@code ../shared}; the topology's own is the empty string.
+ * Loads and caches module source directories, so that each is read once however many modules use it. A directory is
+ * identified by its path relative to the topology's directory, such as {@code modules/shop} or {@code ../shared}. The
+ * topology's own directory is the empty string.
  */
 public final class ModuleDirectories {
 
@@ -21,14 +22,17 @@ public final class ModuleDirectories {
     private final List<SourceFile> sources = new ArrayList<>();
 
     /**
-     * @param finding the documents of a folder, named with the folder before them; none where there is no such folder
+     * Creates an empty cache.
+     *
+     * @param finding returns the source files of a directory, with names prefixed by its path, or none if the directory
+     *     does not exist
      */
     public ModuleDirectories(Function<String, List<SourceFile>> finding, Function<List<SourceFile>, Declarations> reading) {
         this.finding = finding;
         this.reading = reading;
     }
 
-    /** What a folder declares; empty where it holds nothing that declares anything. */
+    /** Returns the declarations of a directory, or empty if it contains no topology files. */
     Optional<Declarations> declarations(String folder) {
         Optional<Declarations> known = read.get(folder);
         if (known == null) {
@@ -40,7 +44,7 @@ public final class ModuleDirectories {
         return known;
     }
 
-    /** The documents of all folders read so far. */
+    /** Returns the source files of all directories read so far. */
     List<SourceFile> sources() {
         return List.copyOf(sources);
     }

@@ -28,12 +28,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Evaluates what the documents of one folder declare, each thing when it is first needed: the topology itself, or one
- * instance of a module.
+ * Lazily evaluates the declarations of one directory, either as the root module or as one instance of a child module.
  */
 final class ModuleEvaluation {
 
-    /** What all modules of a topology have in common. */
+    /** The context that all modules of a topology share. */
     record Common(Path folder, String workspace, List<BlockType> types, ModuleDirectories folders, EvaluationState evaluation) {}
 
     private final Common common;
@@ -75,17 +74,17 @@ final class ModuleEvaluation {
         return variables;
     }
 
-    /** What the folder of a module declares. */
+    /** Returns the declarations in a module's source directory. */
     Optional<Declarations> declarations(String folder) {
         return common.folders().declarations(folder);
     }
 
-    /** A module inside this one. */
+    /** Creates the evaluation of a child module. */
     ModuleEvaluation inner(ModuleLocation inner, Declarations declared, Map<String, VariableValue> settings) {
         return new ModuleEvaluation(common, inner, declared, settings);
     }
 
-    /** Computes everything, so that everything that is wrong is reported, and adds the resources. */
+    /** Evaluates every declaration, so that all errors are reported, and adds the resources to the assembly. */
     void assemble(ResourceAssembly assembly) {
         variables.check(scope);
         localValues.values().forEach(Lazy::find);
@@ -112,7 +111,7 @@ final class ModuleEvaluation {
                 .toList();
     }
 
-    /** The addresses of all resources in it and in the modules inside it. */
+    /** Returns the addresses of all resources in this module and its descendants. */
     SortedSet<Address> addresses() {
         TreeSet<Address> all = new TreeSet<>();
         blocks.values().forEach(named -> named.values().forEach(block -> all.addAll(block.addresses())));
@@ -120,7 +119,7 @@ final class ModuleEvaluation {
         return all;
     }
 
-    /** The outputs as one object; where one is named and exists, just that. */
+    /** Returns the outputs as one object. If the selected output exists, the object contains only that output. */
     Entries outputs(Optional<String> one) {
         TreeMap<String, Value> values = new TreeMap<>();
         boolean exists = one.isPresent() && outputs.containsKey(one.get());
@@ -133,7 +132,7 @@ final class ModuleEvaluation {
         return new Entries(values);
     }
 
-    /** The outputs that have a value. */
+    /** Returns the outputs that were evaluated successfully. */
     SortedMap<String, Value> foundOutputs() {
         TreeMap<String, Value> values = new TreeMap<>();
         outputs.forEach((name, lazy) -> lazy.find().ifPresent(value -> values.put(name, value)));
@@ -154,9 +153,8 @@ final class ModuleEvaluation {
 
     private void onlyAtTheTop(Block block) {
         evaluation.report(Diagnostic.error(
-                "Not in a module",
-                "A block \"" + block.type() + "\" is for the whole topology, so it stands in the topology itself and"
-                        + " not in a module.",
+                "Block not allowed in a module",
+                "The \"" + block.type() + "\" block applies to the whole topology. Move it to the root module.",
                 block.header()));
     }
 
@@ -210,14 +208,17 @@ final class ModuleEvaluation {
         }
         return new ValueGroup(
                 "local value",
-                "Define it in a block locals { NAME = ... }.",
+                "Define it with locals { NAME = ... }.",
                 evaluation,
                 localValues,
                 definitions,
                 _ -> scope());
     }
 
-    /** {@code path.module} is seen from the topology's folder, where the functions that read files begin. */
+    /**
+     * Returns the {@code path} object. {@code path.module} is relative to the topology's directory, which is where the
+     * file functions resolve paths.
+     */
     private Entries paths() {
         TreeMap<String, Value> paths = new TreeMap<>();
         paths.put("topology", Values.text(common.folder().toString()));

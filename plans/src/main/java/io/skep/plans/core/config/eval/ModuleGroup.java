@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The root {@code module}: the outputs of the modules by name. */
+/** The {@code module} scope root. Its members are the outputs of the child modules by module name. */
 final class ModuleGroup implements Root.Group {
 
     private final SortedMap<String, ModuleCalls> modules;

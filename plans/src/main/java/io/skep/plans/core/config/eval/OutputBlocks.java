@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@code output} blocks of a topology or of a module. What is shown to people must say that it is sensitive; between
- * modules a secret stays one without being called so.
+ * Evaluates the {@code output} blocks of a module. A root output is shown to the user, so it must be declared sensitive
+ * if it contains a sensitive value. In a child module's output, a value stays sensitive without that declaration.
  */
 final class OutputBlocks {
 
@@ -44,7 +44,10 @@ final class OutputBlocks {
         return values;
     }
 
-    /** A call of the function {@code sensitive}, so that the value can be computed again from its source like any other. */
+    /**
+     * Wraps an expression in a call to {@code sensitive}, so that the value can be re-evaluated from its source like
+     * any other.
+     */
     static Expression hidden(Expression written) {
         return new FunctionCall("sensitive", written.range(), List.of(written), false, written.range());
     }
@@ -58,7 +61,7 @@ final class OutputBlocks {
         Optional<AttributeSyntax> attribute = block.body().attribute("value");
         if (attribute.isEmpty()) {
             evaluation.report(
-                    Diagnostic.error("Missing attribute", "An output needs the attribute \"value\".", block.header()));
+                    Diagnostic.error("Missing attribute", "An output requires the attribute \"value\".", block.header()));
             return Optional.empty();
         }
         boolean sensitive = new ConstantFlag("sensitive", false).in(block, evaluation);
@@ -66,10 +69,10 @@ final class OutputBlocks {
         Optional<Value> value = evaluation.value(sensitive ? hidden(written) : written, scope);
         if (place.top() && value.isPresent() && !sensitive && OpaqueValues.hasSecret(value.get())) {
             evaluation.report(Diagnostic.error(
-                            "Output of a sensitive value",
-                            "The output \"" + name + "\" holds a sensitive value, so it must say so.",
+                            "Output refers to sensitive values",
+                            "The output \"" + name + "\" contains a sensitive value, so it must be marked as sensitive.",
                             written.range())
-                    .withHint("Write sensitive = true in it."));
+                    .withHint("Add sensitive = true to the block."));
         }
         return value;
     }

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A rule that every plan of a topology must keep: {@code policy "no_host_goes" { condition error_message }}. Its
- * condition sees, besides what the topology sees, the plan as {@code plan}, in the shape of {@code show -json}. A rule
- * with {@code enforcement = "advisory"} only warns.
+ * A rule that every plan of a topology must satisfy: {@code policy "keep_hosts" { condition error_message }}. The
+ * condition can reference everything in the root module, and the plan as {@code plan} in the format of {@code show
+ * -json}. A policy with {@code enforcement = "advisory"} only warns.
  */
 public final class Policy {
 
@@ -36,14 +36,13 @@ public final class Policy {
         this.scope = scope;
     }
 
-    /** Its name. */
     public String name() {
         return block.labels().getFirst().text();
     }
 
     /**
-     * What is to be said about a plan: nothing where the rule is kept, else a warning or an error; errors too where the
-     * rule itself cannot be asked.
+     * Checks a plan against this policy. Returns no diagnostics if the plan complies, and a warning or an error if it
+     * does not. Also returns errors if the policy itself cannot be evaluated.
      */
     public List<Diagnostic> judge(Value plan) {
         Diagnostics all = evaluation.diagnostics();
@@ -62,7 +61,7 @@ public final class Policy {
         if (condition.isEmpty() || message.isEmpty()) {
             return Optional.of(Diagnostic.error(
                     "Missing attribute",
-                    block.title() + " needs \"condition\" and \"error_message\".",
+                    block.title() + " requires the attributes \"condition\" and \"error_message\".",
                     block.header()));
         }
         Expression asked = condition.get().expression();
@@ -73,7 +72,7 @@ public final class Policy {
                 .map(Value.Bool::truth);
         if (kept.isEmpty()) {
             return Optional.of(Diagnostic.error(
-                    "Policy cannot be asked",
+                    "Policy cannot be evaluated",
                     "The condition of " + block.title() + " is neither true nor false for this plan.",
                     asked.range()));
         }
@@ -88,8 +87,8 @@ public final class Policy {
                 .filter(value -> !OpaqueValues.hasSecret(value))
                 .flatMap(Conversions::toText)
                 .map(Value.Text::text)
-                .orElse("Its message cannot be shown.");
-        String summary = "Policy \"" + name() + "\" is broken by this plan";
+                .orElse("The policy's error message cannot be shown.");
+        String summary = "Policy \"" + name() + "\" is violated by this plan";
         return advisory(seeing)
                 ? Diagnostic.warning(summary, why, condition.range())
                 : Diagnostic.error(summary, why, condition.range());

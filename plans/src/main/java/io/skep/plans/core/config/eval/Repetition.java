@@ -25,7 +25,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The meta-arguments {@code for_each} and {@code count}: how often a block stands, and with which names. */
+/**
+ * Evaluates the {@code for_each} and {@code count} meta-arguments, which determine the instances of a block and their
+ * keys.
+ */
 final class Repetition {
 
     private static final int MOST = 10_000;
@@ -43,7 +46,10 @@ final class Repetition {
         KEYED
     }
 
-    /** One instance to be: its address, the names it sees, and what the number of instances needed. */
+    /**
+     * One instance to evaluate: its address, its scope, and the dependencies of the {@code for_each} or {@code count}
+     * expression.
+     */
     record Turn(Address address, Scope scope, SortedSet<Address> needs) {}
 
     Kind kind(Block block) {
@@ -53,14 +59,17 @@ final class Repetition {
         return block.body().attribute("count").isPresent() ? Kind.COUNTED : Kind.SINGLE;
     }
 
-    /** The instances; empty where that cannot be told, which is then reported. */
+    /**
+     * Returns one iteration for each instance. Reports an error and returns empty if the instances cannot be
+     * determined.
+     */
     Optional<List<Turn>> turns(Block block, Address address, Scope scope) {
         Optional<AttributeSyntax> each = block.body().attribute("for_each");
         Optional<AttributeSyntax> count = block.body().attribute("count");
         if (each.isPresent() && count.isPresent()) {
             return wrong(
                     "Both for_each and count",
-                    "A block may have one of them.",
+                    "A block may set either \"for_each\" or \"count\", but not both.",
                     count.get().nameRange());
         }
         AttributeSyntax repeating = each.or(() -> count).orElse(null);
@@ -84,15 +93,14 @@ final class Repetition {
         if (OpaqueValues.isLater(value)) {
             wrong(
                     name + " known only after apply",
-                    "How many instances there are must be known before anything is made, and this waits for "
-                            + UnknownDescription.text(value) + ".",
+                    "The number of instances must be known at plan time, but this value depends on " + UnknownDescription.text(value) + ".",
                     place);
             return false;
         }
         if (value instanceof Secret) {
             wrong(
                     "Sensitive value in " + name,
-                    "The instances of a block are shown by their keys, so a sensitive value cannot decide on them.",
+                    "A sensitive value cannot determine the instances of a block, because their keys are displayed.",
                     place);
             return false;
         }
@@ -106,8 +114,7 @@ final class Repetition {
         if (count < 0 || count > MOST) {
             return wrong(
                     "Invalid count",
-                    "\"count\" must be a whole number from 0 to " + MOST + ", and this is " + ValuePrinter.brief(value)
-                            + ".",
+                    "\"count\" must be a whole number from 0 to " + MOST + ", but is " + ValuePrinter.brief(value) + ".",
                     place);
         }
         List<Turn> turns = new ArrayList<>();
@@ -134,11 +141,10 @@ final class Repetition {
                     Value.Later _,
                     Secret _,
                     Value.Masked _ -> {
-                String advice = value instanceof Value.Items ? " Write toset(...) around it." : "";
+                String advice = value instanceof Value.Items ? " Convert it with toset(...)." : "";
                 return wrong(
                         "Invalid for_each",
-                        "\"for_each\" must be a map or a set of strings, and this is " + ValuePrinter.kind(value) + "."
-                                + advice,
+                        "\"for_each\" must be a map or a set of strings, but is " + ValuePrinter.kind(value) + "." + advice,
                         place);
             }
         }

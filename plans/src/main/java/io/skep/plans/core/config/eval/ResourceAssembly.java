@@ -19,7 +19,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Asks the block types for the resources of their blocks and puts them together. */
+/**
+ * Collects the resources that the block types produce from evaluated blocks, along with their lifecycles and
+ * dependencies.
+ */
 final class ResourceAssembly {
 
     private final EvaluationState evaluation;
@@ -28,7 +31,10 @@ final class ResourceAssembly {
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
     private final Gathered gathered = new Gathered();
     private final Map<Address, SourceRange> places = new HashMap<>();
-    /** What stands for each instance that has no resource of its own address. */
+    /**
+     * For each block instance that has no resource at its own address, the dependencies that replace a dependency on
+     * it.
+     */
     private final Map<Address, SortedSet<Address>> referredNeeds = new HashMap<>();
 
     ResourceAssembly(EvaluationState evaluation, Beside beside) {
@@ -36,14 +42,15 @@ final class ResourceAssembly {
         this.beside = beside;
     }
 
-    /** Adds the resources of a block, where nothing is wrong with it. */
+    /** Adds the resources of a block, unless the block has errors. */
     void add(BlockInstances block) {
         block.find().ifPresent(instances -> instances.forEach(instance -> add(block, instance)));
     }
 
     /**
-     * All resources. What a block type only uses and makes no resource of, such as an engine profile, nothing can wait
-     * for: who needs it needs what it needs. Who needs a block that becomes resources of other names, such as a stack, needs them all.
+     * Returns all resources with their dependencies resolved. A dependency on a block that produces no resource, such
+     * as an engine profile, is replaced by that block's dependencies. A dependency on a block that produces resources
+     * with other addresses, such as a stack, is replaced by all of those resources.
      */
     SortedMap<Address, Resource> resources() {
         TreeMap<Address, Resource> settled = new TreeMap<>(resources);
@@ -51,17 +58,20 @@ final class ResourceAssembly {
         return settled;
     }
 
-    /** Where blocks that direct changes are gathered. */
+    /** Returns the collector for the directives of all modules. */
     Gathered gathered() {
         return gathered;
     }
 
-    /** How the resources are to be changed, and what became of old ones. */
+    /** Returns the collected directives, including the lifecycles of the resources. */
     Directives directions() {
         return gathered.with(lifecycles);
     }
 
-    /** What a block's lifecycle says counts for its own resource; what it ignores, for the part that it is written of. */
+    /**
+     * Records the lifecycle of one resource of a block. The settings apply to the block's primary resource, except that
+     * {@code ignore_changes} applies to whichever resource the ignored attribute belongs to.
+     */
     private void guide(BlockType type, BlockInstance instance, Address address) {
         Lifecycle written = instance.lifecycle();
         if (written.equals(Lifecycle.NONE)) {
@@ -123,8 +133,8 @@ final class ResourceAssembly {
         List<Resource> asked = block.type().resources(item);
         if (asked.isEmpty() && !instance.lifecycle().equals(Lifecycle.NONE)) {
             problems.error(
-                    "Nothing to guard",
-                    block.block().title() + " makes nothing of its own, so it has no lifecycle.",
+                    "Lifecycle not supported",
+                    block.block().title() + " creates no resource, so it cannot have a lifecycle block.",
                     place);
         }
         for (Resource resource : asked) {
@@ -134,7 +144,7 @@ final class ResourceAssembly {
                 resources.put(resource.address(), resource);
             } else {
                 problems.error(
-                        "Duplicate resource", resource.address() + " is already asked for at " + first + ".", place);
+                        "Duplicate resource", resource.address() + " is already declared at " + first + ".", place);
             }
         }
         if (!places.containsKey(instance.address())) {

@@ -7,7 +7,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The root named like a block type without label, {@code swarm}: the attributes of its only block. */
+/**
+ * The scope root for a block type without a label, such as {@code swarm}. Its members are the attributes of the only
+ * block of that type.
+ */
 final class SingletonBlock implements Root.Group {
 
     private final String type;

@@ -29,7 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Evaluates a topology with all its modules and puts together what it asks for. */
+/** Evaluates a topology with all its modules and assembles its resources. */
 public final class TopologyEvaluation {
 
     private final Path folder;
@@ -67,7 +67,7 @@ public final class TopologyEvaluation {
                 settings);
     }
 
-    /** The topology; empty where something is wrong. */
+    /** Evaluates the topology. Returns empty if any error has been reported. */
     public Optional<Topology> topology(List<SourceFile> sources) {
         ResourceAssembly assembly = new ResourceAssembly(evaluation, beside);
         top.assemble(assembly);
@@ -87,17 +87,17 @@ public final class TopologyEvaluation {
                 name, resources, top.foundOutputs(), texts, open, TopologyDigest.of(texts, open), directions));
     }
 
-    /** Expressions that see what the topology itself sees. */
+    /** Returns a session that evaluates expressions in the root module's scope. */
     public ExpressionSession expressions() {
         return new ExpressionSession(evaluator, top.scope(), diagnostics);
     }
 
-    /** What was said of each variable of the topology itself whose value a {@code validation} refused. */
+    /** Returns the errors of failed {@code validation} blocks by root module variable. */
     public SortedMap<String, List<Diagnostic>> refusals() {
         return top.variables().refusals();
     }
 
-    /** The rules that plans of it must keep. */
+    /** Returns the policies that plans of this topology must satisfy. */
     public List<Policy> policies() {
         return declarations.policies().values().stream()
                 .map(block -> new Policy(block, evaluation, top.scope()))

@@ -38,7 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The variables of a topology: their declarations together with the values given for them. */
+/** Evaluates the input variables of a module from their declarations and the values provided for them. */
 public final class Variables {
 
     private static final Set<String> ATTRIBUTES = Set.of("type", "default", "description", "sensitive", "nullable");
@@ -51,7 +51,7 @@ public final class Variables {
     private final SortedMap<String, Lazy<Value>> values = new TreeMap<>();
     private final SortedMap<String, List<Diagnostic>> refusals = new TreeMap<>();
 
-    /** Reported by {@link #check}, so that a partial reading, which stops at any diagnostic, does not get them. */
+    /** Reported only by {@link #check}, because a partial load fails on any diagnostic and must not see them. */
     private final List<Diagnostic> warnings = new ArrayList<>();
 
     public Variables(Map<String, Block> declared, Map<String, VariableValue> settings, ModuleLocation place, EvaluationState evaluation) {
@@ -67,12 +67,12 @@ public final class Variables {
         return values;
     }
 
-    /** What was said of each value that a {@code validation} refused. */
+    /** Returns the errors of failed {@code validation} blocks by variable name. */
     SortedMap<String, List<Diagnostic>> refusals() {
         return refusals;
     }
 
-    /** What {@code var} stands for. */
+    /** Returns the {@code var} scope root. */
     public ValueGroup root() {
         return new ValueGroup(
                 "variable", "Declare it with variable \"NAME\" {}.", evaluation, values, Map.of(), _ -> Scope.EMPTY);
@@ -83,7 +83,7 @@ public final class Variables {
         return block != null && flag(block, "sensitive", false);
     }
 
-    /** Checks all declarations and values, also of variables nothing refers to. */
+    /** Checks all declarations and values, including those of unreferenced variables. */
     void check(Scope scope) {
         declared.forEach((name, block) -> {
             AllowedNames.check(block, ATTRIBUTES, Set.of("validation"), evaluation);
@@ -96,17 +96,19 @@ public final class Variables {
         warnings.forEach(evaluation::report);
     }
 
-    /** A plan keeps the topology's text, so a secret that stands in it would stand in every saved plan. */
+    /**
+     * Rejects a default for a sensitive variable. Saved plans contain the topology's source, so each would contain the
+     * secret.
+     */
     private void refuseWrittenSecret(String name, Block block) {
         block.body()
                 .attribute("default")
                 .filter(written -> flag(block, "sensitive", false) && !(written.expression() instanceof Literal.Null))
                 .ifPresent(written -> evaluation.report(Diagnostic.error(
                                 "Secret in the topology",
-                                "The variable \"" + name + "\" is sensitive, so its value must not stand in a file"
-                                        + " that is read, kept and planned with.",
+                                "The sensitive variable \"" + name + "\" must not have a default, because saved plans" + " contain the topology's files.",
                                 written.nameRange())
-                        .withHint("Take the default out and give the value with SKEP_VAR_" + name + ".")));
+                        .withHint("Remove the default and set the value with SKEP_VAR_" + name + ".")));
     }
 
     private Optional<Value> value(String name, Block block) {
@@ -122,7 +124,7 @@ public final class Variables {
         }
         Value value = given.orElseGet(() -> otherwise(name, block, type));
         if (secret && place.caller().isPresent() && (value instanceof Secret || OpaqueValues.isLater(value))) {
-            return Optional.of(value); // computed again from where it was passed
+            return Optional.of(value); // re-evaluated from the calling module's expression
         }
         Source source = new Source("var." + name, Entries.NONE);
         return Optional.of(secret ? new Secret(OpaqueValues.revealed(value), source) : value);
@@ -158,13 +160,16 @@ public final class Variables {
         if (OpaqueValues.hasSecret(value) && !secret) {
             throw failure(
                     "Sensitive value for variable",
-                    "\"var." + name + "\" is not sensitive, and the value given to it is.",
+                    "\"var." + name + "\" is not declared sensitive, but was given a sensitive value.",
                     place);
         }
         return TypeConversion.convert(OpaqueValues.revealed(value), type, "var." + name, place, secret);
     }
 
-    /** Text is itself for a plain type; for a type with parts it is an expression. */
+    /**
+     * Parses text from the command line or the environment: literally for a primitive type or {@code any}, and as an
+     * expression for other types.
+     */
     private Value raw(String name, VariableValue.Raw raw, TypeConstraint type, Block block, boolean secret) {
         if (type instanceof TypeConstraint.Plain) {
             return new Text(raw.text());
@@ -175,8 +180,7 @@ public final class Variables {
                 .map(expression -> evaluated(name, expression, secret))
                 .orElseThrow(() -> failure(
                         "Invalid value for variable",
-                        "\"var." + name + "\" must be " + type.text() + ", and what " + raw.from()
-                                + " gives is no such expression" + (secret ? "." : ": " + first(problems)),
+                        "\"var." + name + "\" must be " + type.text() + ", but the value from " + raw.from() + " is not a valid expression" + (secret ? "." : ": " + first(problems)),
                         block.header()));
     }
 
@@ -195,17 +199,18 @@ public final class Variables {
         return place.caller()
                 .map(caller -> failure(
                         "No value for variable",
-                        caller.title() + " needs a value for its variable \"" + name + "\": write " + name
-                                + " = ... in it.",
+                        caller.title() + " requires a value for the variable \"" + name + "\". Add " + name + " = ... to the block.",
                         caller.header()))
                 .orElseGet(() -> failure(
                         "No value for variable",
-                        "The variable \"" + name + "\" has no default, and no value was given. Give it with -var "
-                                + name + "=..., with SKEP_VAR_" + name + " or in skep.skepvars.",
+                        "The variable \"" + name + "\" is not set and has no default. Set it with -var " + name + "=..., with SKEP_VAR_" + name + " or in skep.skepvars.",
                         block.header()));
     }
 
-    /** Values of variables are written without references. What is wrong with a sensitive one would quote it. */
+    /**
+     * Evaluates a variable's value, which may not contain references. For a sensitive variable, error details are
+     * suppressed because they would quote the value.
+     */
     private Value evaluated(String name, Expression expression, boolean secret) {
         if (!secret) {
             return evaluation.value(expression, Scope.EMPTY).orElseThrow(EvaluationFailure::reported);
@@ -253,13 +258,13 @@ public final class Variables {
         Optional<AttributeSyntax> message = rule.body().attribute("error_message");
         if (condition.isEmpty() || message.isEmpty()) {
             evaluation.report(Diagnostic.error(
-                    "Missing attribute", "A validation needs \"condition\" and \"error_message\".", rule.header()));
+                    "Missing attribute", "A validation block requires the attributes \"condition\" and \"error_message\".", rule.header()));
             return;
         }
         Expression test = condition.get().expression();
         Optional<Value> result = evaluation.value(test, scope).map(OpaqueValues::revealed);
         if (result.filter(OpaqueValues::isLater).isPresent()) {
-            return; // an argument of a module that is known only after apply
+            return; // a module argument that is known only after apply
         }
         Optional<Boolean> truth = result.flatMap(Conversions::toBool).map(Value.Bool::truth);
         if (result.isPresent() && truth.isEmpty()) {
@@ -273,20 +278,20 @@ public final class Variables {
 
     private void refuse(String name, Value message) {
         String text = OpaqueValues.hasSecret(message)
-                ? "Its error message is sensitive and not shown."
+                ? "The error message contains a sensitive value and is not shown."
                 : Conversions.toText(message).map(Text::text).orElse("");
         Block block = declared.get(name);
         if (block == null) {
-            throw new IllegalArgumentException("no variable " + name);
+            throw new IllegalArgumentException("undeclared variable: " + name);
         }
         Diagnostic refusal = Diagnostic.error(
-                "Invalid value for variable", place.full("var." + name) + ": " + text, given(name, block));
+                "Invalid value for variable", place.full("var." + name) + ": " + text, valueRange(name, block));
         refusals.computeIfAbsent(name, _ -> new ArrayList<>()).add(refusal);
         evaluation.report(refusal);
     }
 
-    /** Where the value was written; for a secret only where it was declared. */
-    private SourceRange given(String name, Block block) {
+    /** Returns the source range of a variable's value, or of its declaration if the variable is sensitive. */
+    private SourceRange valueRange(String name, Block block) {
         if (sensitive(name)) {
             return block.header();
         }

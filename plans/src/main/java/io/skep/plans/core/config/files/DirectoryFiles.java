@@ -18,7 +18,10 @@ public final class DirectoryFiles {
                 .toList();
     }
 
-    /** Whether a file is a macOS resource fork or an editor's lock file, which take the name of the file they belong to. */
+    /**
+     * Returns whether a file is a macOS resource fork or an editor's lock file. Both are named after the file they
+     * belong to.
+     */
     public static boolean isMetadata(Path file) {
         return name(file).startsWith("._") || name(file).startsWith(".#");
     }

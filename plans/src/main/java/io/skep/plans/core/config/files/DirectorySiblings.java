@@ -11,10 +11,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What stands beside a topology in its folder; documents that a saved plan kept are taken from there. */
+/**
+ * Reads the files that blocks reference from the topology's directory. Documents stored in a saved plan are taken from
+ * the plan instead.
+ */
 public final class DirectorySiblings implements Beside {
 
-    /** Tells the documents from those of the topology and of its modules, whose names never begin so. */
+    /**
+     * Distinguishes these documents from the source files of the topology and its modules, whose names never have this
+     * prefix.
+     */
     private static final String MARK = "./";
 
     private final Path folder;
@@ -24,8 +30,10 @@ public final class DirectorySiblings implements Beside {
     private final SortedMap<String, SourceFile> documents = new TreeMap<>();
 
     /**
-     * @param kept the sources of a saved plan; none where the topology is read for the first time
-     * @param read where what was read is remembered for messages
+     * Creates a reader for the given directory.
+     *
+     * @param kept the sources of a saved plan, or an empty map if the topology is loaded from disk
+     * @param read the list that loaded documents are added to, so that diagnostics can quote them
      */
     public DirectorySiblings(Path folder, Map<String, String> environment, Map<String, String> kept, List<SourceFile> read) {
         this.folder = folder;
@@ -62,7 +70,7 @@ public final class DirectorySiblings implements Beside {
         return environment;
     }
 
-    /** The documents read so far, under the names by which a saved plan keeps them. */
+    /** Returns the documents read so far, under the names that a saved plan stores them by. */
     public SortedMap<String, String> sources() {
         TreeMap<String, String> sources = new TreeMap<>();
         documents.forEach((path, document) -> sources.put(MARK + path, document.text()));

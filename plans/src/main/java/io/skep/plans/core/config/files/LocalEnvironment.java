@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The environment and the programs of the machine that runs skep. Each program is run once, in the folder of the topology. */
+/**
+ * Gives expressions access to the environment variables and programs of the machine that runs skep. Each command runs
+ * once, in the topology's directory, and its output is cached.
+ */
 public final class LocalEnvironment implements Outside {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -32,9 +35,8 @@ public final class LocalEnvironment implements Outside {
         String value = environment.get(name);
         if (value == null) {
             throw OperandException.of(
-                    "No such variable in the environment",
-                    "The environment has no variable \"" + name
-                            + "\". What it holds is kept nowhere: it is read for every plan and again for its apply.");
+                    "Environment variable not set",
+                    "The environment variable \"" + name + "\" is not set. skep does not store its value, so it must be set for both plan and apply.");
         }
         return value;
     }
@@ -58,8 +60,7 @@ public final class LocalEnvironment implements Outside {
                 String complaint = output.err().strip();
                 throw OperandException.of(
                         "Program failed",
-                        "\"" + name + "\" ended with " + output.exit() + ": "
-                                + complaint.substring(0, Math.min(LONGEST_COMPLAINT, complaint.length())));
+                        "\"" + name + "\" exited with status " + output.exit() + ": " + complaint.substring(0, Math.min(LONGEST_COMPLAINT, complaint.length())));
             }
             String text = output.out();
             return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
@@ -67,7 +68,7 @@ public final class LocalEnvironment implements Outside {
             throw OperandException.of("Program cannot be run", "\"" + name + "\" cannot be run: " + unable.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw OperandException.of("Program was stopped", "\"" + name + "\" was stopped.");
+            throw OperandException.of("Program interrupted", "\"" + name + "\" was interrupted.");
         }
     }
 }

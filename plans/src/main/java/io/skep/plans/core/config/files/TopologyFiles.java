@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds and reads the files of a topology, and remembers them so that messages can show their lines. */
+/** Finds and reads the files of a topology, and keeps them so that diagnostics can quote their lines. */
 public final class TopologyFiles {
 
     private static final List<String> WHOLE = List.of("topology.yaml", "topology.yml", "topology.json");
@@ -26,7 +26,10 @@ public final class TopologyFiles {
         this.diagnostics = diagnostics;
     }
 
-    /** The documents: the file itself, or those of a folder. Nothing there, or too much, is reported. */
+    /**
+     * Reads the given file, or the topology files of the given directory. Reports an error if there is no topology or
+     * more than one.
+     */
     public List<SourceFile> documents(Path fileOrFolder) {
         if (!Files.isDirectory(fileOrFolder)) {
             return text(fileOrFolder).stream().toList();
@@ -35,17 +38,20 @@ public final class TopologyFiles {
         if (found.isEmpty() && !diagnostics.hasErrors()) {
             diagnostics.add(Diagnostic.error(
                     "No topology",
-                    "The folder " + fileOrFolder + " holds no *.hcl file and no topology.yaml or topology.json."));
+                    "The directory " + fileOrFolder + " contains no *.hcl file, topology.yaml or topology.json."));
         }
         return found;
     }
 
-    /** The documents of a folder, of which there may be none. */
+    /** Reads the topology files of a directory. It is not an error if there are none. */
     public List<SourceFile> any(Path folder) {
         return Files.isDirectory(folder) ? inFolder(folder, "") : List.of();
     }
 
-    /** The documents of a folder that holds a module, named with {@code path} before them; none where there is no such folder. */
+    /**
+     * Reads the files of a module directory and prefixes their names with {@code path}. Returns an empty list if the
+     * directory does not exist.
+     */
     public List<SourceFile> module(Path folder, String path) {
         return Files.isDirectory(folder) ? inFolder(folder, path + "/") : List.of();
     }
@@ -60,8 +66,7 @@ public final class TopologyFiles {
         if (whole.size() > 1 || (!whole.isEmpty() && !hcl.isEmpty())) {
             diagnostics.add(Diagnostic.error(
                     "More than one topology",
-                    "The folder " + fileOrFolder + " holds " + name(whole.getFirst()) + " and "
-                            + name(hcl.isEmpty() ? whole.getLast() : hcl.getFirst()) + ". Name the file to read."));
+                    "The directory " + fileOrFolder + " contains both " + name(whole.getFirst()) + " and " + name(hcl.isEmpty() ? whole.getLast() : hcl.getFirst()) + ". Specify which file to read."));
             return List.of();
         }
         return Stream.concat(hcl.stream(), whole.stream())
@@ -69,12 +74,12 @@ public final class TopologyFiles {
                 .toList();
     }
 
-    /** The files of variables of a folder, the one that counts most last. */
+    /** Returns the automatically loaded variable files of a directory, from lowest to highest precedence. */
     List<Path> variableFiles(Path folder) {
         return DirectoryFiles.variableFiles(list(folder));
     }
 
-    /** The text of a file; that it cannot be read is reported. */
+    /** Reads a file. Reports an error and returns empty if it cannot be read. */
     private Optional<SourceFile> text(Path file) {
         return text(file, name(file));
     }
@@ -95,10 +100,10 @@ public final class TopologyFiles {
             SourceFile source = new SourceFile(called, UserFiles.text(file));
             return Optional.of(source);
         } catch (NoSuchFileException missing) {
-            diagnostics.add(Diagnostic.error("No such file", "There is no file or folder " + file + "."));
+            diagnostics.add(Diagnostic.error("No such file", "The file or directory " + file + " does not exist."));
         } catch (UserFiles.NotText notText) {
             diagnostics.add(Diagnostic.error(
-                    "Not UTF-8", "The file " + file + " is no UTF-8 text: " + notText.getMessage() + "."));
+                    "Not UTF-8", "The file " + file + " is not UTF-8 text: " + notText.getMessage() + "."));
         } catch (IOException failure) {
             diagnostics.add(Diagnostic.error(
                     "File cannot be read", "Reading " + file + " failed: " + UserFiles.reason(failure) + "."));
@@ -114,7 +119,7 @@ public final class TopologyFiles {
                     .toList();
         } catch (IOException failure) {
             diagnostics.add(
-                    Diagnostic.error("Folder cannot be read", "Reading " + folder + " failed: " + failure + "."));
+                    Diagnostic.error("Directory cannot be read", "Reading " + folder + " failed: " + failure + "."));
             return List.of();
         }
     }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which names of a topology are blocks, for YAML and JSON. */
+/** Describes which keys of a topology are blocks, because YAML and JSON do not distinguish blocks from attributes. */
 public final class TopologyShapes {
     public static final String DYNAMIC = "dynamic";
 
@@ -39,7 +39,7 @@ public final class TopologyShapes {
         return BlockShapes.of(shapes);
     }
 
-    /** What a schema says is found out once a file asks for it: files of HCL never do. */
+    /** Derives the shapes from a block type's schema on first use. HCL files never need them. */
     private static final class OfType implements BlockShapes {
         private final BlockType type;
         private @Nullable BlockShapes shapes;
@@ -64,7 +64,7 @@ public final class TopologyShapes {
         return name -> name.equals("lifecycle") ? Optional.of(conditions) : inner.shape(name);
     }
 
-    /** Everything in it is a block. */
+    /** Returns the shape of a key in the {@code state} block, where every key is a block. */
     private static Optional<BlockShape> ofState(String name) {
         BlockShapes inside =
                 name.equals("encryption") ? BlockShapes.of(Map.of("fallback", BlockShape.labels(0))) : BlockShapes.NONE;
@@ -77,7 +77,7 @@ public final class TopologyShapes {
                 : schema.block(name).map(TopologyShapes::shape);
     }
 
-    /** The label says what its content is. */
+    /** Returns the shape of a {@code dynamic} block, whose label selects the shape of its content. */
     private static BlockShape dynamic(Schema schema) {
         return new BlockShape(1, labels -> {
             BlockShapes content = schema.block(labels.getFirst())

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Gathers the values given for variables, from what counts least to what counts most: environment, {@code
- * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in their order.
+ * Collects the values provided for variables, from lowest to highest precedence: the environment, {@code
+ * skep.skepvars}, {@code *.auto.skepvars}, then {@code -var} and {@code -var-file} in command-line order.
  */
 public final class VariableFiles {
 
@@ -41,7 +41,7 @@ public final class VariableFiles {
 
     private final boolean sensitive;
 
-    /** Creates one that assumes that its files hold sensitive values. */
+    /** Creates a collector that assumes that the variable files contain sensitive values. */
     public VariableFiles(Set<String> declared, TopologyFiles files, Diagnostics diagnostics) {
         this(declared, true, files, diagnostics);
     }
@@ -70,7 +70,7 @@ public final class VariableFiles {
         }
     }
 
-    /** The files of variables that lie in the folder. */
+    /** Adds the automatically loaded variable files of a directory. */
     public void addFolder(Path folder) {
         files.variableFiles(folder).forEach(this::addFile);
     }
@@ -89,7 +89,7 @@ public final class VariableFiles {
     private void addTyped(String name, String text) {
         if (!declared.contains(name)) {
             Diagnostic diagnostic = Diagnostic.error(
-                    "Unknown variable", "There is no variable named \"" + name + "\", given with -var.");
+                    "Unknown variable", "There is no variable named \"" + name + "\", but -var sets it.");
             diagnostics.add(
                     NameSuggester.hint(name, declared).map(diagnostic::withHint).orElse(diagnostic));
             return;
@@ -113,12 +113,15 @@ public final class VariableFiles {
     private List<AttributeSyntax> body(SourceFile source, Diagnostics syntax) {
         var body = HclSyntax.parseHcl(source, syntax).body();
         for (Block block : body.blocks()) {
-            diagnostics.error("Unexpected block", "A file of variables holds attributes only.", block.header());
+            diagnostics.error("Unexpected block", "A variable file may contain only attributes.", block.header());
         }
         return body.attributes();
     }
 
-    /** An object is JSON, or else an object of the language, which allows comments and trailing commas. */
+    /**
+     * Parses a file that contains one object: as JSON if possible, or else as an HCL object, which allows comments and
+     * trailing commas.
+     */
     private List<AttributeSyntax> object(SourceFile source, Diagnostics syntax) {
         Diagnostics notJson = new Diagnostics();
         Body json =
@@ -130,7 +133,7 @@ public final class VariableFiles {
         if (!(expression instanceof ObjectConstructor object)) {
             if (expression != null) {
                 diagnostics.error(
-                        "Invalid file of variables", "It must hold attributes or one object.", expression.range());
+                        "Invalid variable file", "A variable file must contain attributes or a single object.", expression.range());
             }
             return List.of();
         }
@@ -141,7 +144,7 @@ public final class VariableFiles {
             } else {
                 diagnostics.error(
                         "Invalid name",
-                        "The names of variables are plain text.",
+                        "A variable name must be a literal string.",
                         entry.key().range());
             }
         }

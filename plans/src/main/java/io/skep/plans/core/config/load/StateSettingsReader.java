@@ -31,20 +31,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads {@link StateSettings} from a topology before anything else is read of it, and however wrong the rest of it is. A topology that never
- * says {@code state} in a block {@code skep} is not even parsed.
+ * Reads the {@link StateSettings} of a topology before the rest of it is loaded, and regardless of errors elsewhere in
+ * it. A topology whose source never mentions {@code skep} is not parsed at all.
  */
 public final class StateSettingsReader {
     private final List<BlockType> types;
     private final Map<String, String> environment;
 
-    /** As for {@link TopologyReader}. */
+    /** Creates a reader. The arguments are the same as for {@link TopologyReader}. */
     public StateSettingsReader(List<BlockType> types, Map<String, String> environment) {
         this.types = List.copyOf(types);
         this.environment = Map.copyOf(environment);
     }
 
-    /** Those of a folder; the usual ones where it holds no topology. Settings that are wrong are a {@link UserError}. */
+    /**
+     * Reads the settings of the topology in a directory, or returns the defaults if there is no topology.
+     *
+     * @throws UserError if the settings are invalid
+     */
     public StateSettings of(Path folder, Collection<VariableInput> given) {
         if (!Files.isDirectory(folder)) {
             return unnamed(folder);
@@ -54,7 +58,7 @@ public final class StateSettingsReader {
         return settings(folder, files.documents(folder), Map.of(), given, true);
     }
 
-    /** Those of the sources that a saved plan keeps. */
+    /** Reads the settings from the sources stored in a saved plan. */
     public StateSettings of(
             Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
         List<SourceFile> documents = new TreeMap<>(sources)
@@ -114,8 +118,6 @@ public final class StateSettingsReader {
     }
 
     private static void refuse(Diagnostic problem) {
-        throw new UserError("Where the state is kept cannot be told: "
-                + problem.subject().map(place -> place + ": ").orElse("") + problem.detail()
-                + problem.hint().map(hint -> " " + hint).orElse(""));
+        throw new UserError("Cannot read the state settings: " + problem.subject().map(place -> place + ": ").orElse("") + problem.detail() + problem.hint().map(hint -> " " + hint).orElse(""));
     }
 }

@@ -41,8 +41,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads a topology from its files, or again from the sources a saved plan keeps. One reader is for one reading; it
- * collects everything that is wrong and gives a topology only where nothing is.
+ * Loads a topology from its files, or from the sources stored in a saved plan. Use one reader for each load. It
+ * collects all diagnostics and returns a topology only if there are no errors.
  */
 public final class TopologyReader {
 
@@ -56,8 +56,10 @@ public final class TopologyReader {
     private List<UnsetVariable> unset = List.of();
 
     /**
-     * @param types every block there is, beside the language's own
-     * @param environment the process's environment; {@code SKEP_VAR_name} gives the variable {@code name}
+     * Creates a reader.
+     *
+     * @param types all block types other than the language's built-in ones
+     * @param environment the process environment; {@code SKEP_VAR_name} sets the variable {@code name}
      */
     public TopologyReader(List<BlockType> types, Map<String, String> environment, Diagnostics diagnostics) {
         this.types = List.copyOf(types);
@@ -65,32 +67,36 @@ public final class TopologyReader {
         this.diagnostics = diagnostics;
     }
 
-    /** The files read so far, for showing the lines a diagnostic is about. */
+    /** Returns the files read so far, so that diagnostics can quote their lines. */
     public List<SourceFile> files() {
         return List.copyOf(files);
     }
 
-    /** The rules that plans of the topology read last must keep. */
+    /** Returns the policies of the most recently loaded topology. */
     public List<Policy> policies() {
         return policies;
     }
 
-    /** Expressions about the topology read last; empty where nothing was read. */
+    /** Returns an expression session for the most recently loaded topology, or empty if none was loaded. */
     public Optional<ExpressionSession> expressions() {
         return expressions;
     }
 
-    /** What was said of each variable whose value a {@code validation} refused, in the topology read last. */
+    /**
+     * Returns the errors of failed {@code validation} blocks in the most recently loaded topology, by variable name.
+     */
     public SortedMap<String, List<Diagnostic>> refusals() {
         return Collections.unmodifiableSortedMap(refusals);
     }
 
-    /** The variables of the topology read last that have neither a value nor a default, except sensitive ones. */
+    /**
+     * Returns the non-sensitive variables of the most recently loaded topology that have neither a value nor a default.
+     */
     public List<UnsetVariable> unsetVariables() {
         return unset;
     }
 
-    /** Expressions about the topology of a folder, or about nothing where there is none. */
+    /** Returns an expression session for the topology in a directory, or for an empty topology if there is none. */
     public ExpressionSession expressions(Path folder, Collection<VariableInput> given) {
         TopologyFiles found = new TopologyFiles(files, diagnostics);
         Path absolute = folder(folder);
@@ -101,7 +107,7 @@ public final class TopologyReader {
                 .expressions();
     }
 
-    /** The topology of a folder or of one file; empty where something is wrong with it. */
+    /** Loads the topology in a directory or a single file. Returns empty if it has errors. */
     public Optional<Topology> read(Path fileOrFolder, Collection<VariableInput> given) {
         TopologyFiles found = new TopologyFiles(files, diagnostics);
         Path folder = folder(fileOrFolder);
@@ -112,11 +118,11 @@ public final class TopologyReader {
     }
 
     /**
-     * The topology of sources that were read before.
+     * Loads a topology from saved sources.
      *
-     * @param folder the topology's, for the paths of {@code file} and its like
-     * @param known variables with the values they had
-     * @param given values of the other variables, which are the sensitive ones
+     * @param folder the topology's directory, against which {@code file} and similar functions resolve paths
+     * @param known the saved values of variables
+     * @param given the inputs for the remaining variables, which are the sensitive ones
      */
     public Optional<Topology> read(
             Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
@@ -128,8 +134,8 @@ public final class TopologyReader {
     }
 
     /**
-     * The values of the sensitive variables, in clear, for computing secrets again; those that were not given and have
-     * no default are left out. Arguments are those of the other reading.
+     * Returns the plaintext values of the sensitive variables, for re-evaluating sensitive expressions. Variables with
+     * neither a value nor a default are omitted. The arguments are the same as for loading saved sources.
      */
     public SortedMap<String, Value> sensitive(
             Path folder, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> given) {
@@ -198,7 +204,9 @@ public final class TopologyReader {
         return documents;
     }
 
-    /** The documents that came from a folder; those of the topology's own have plain names. */
+    /**
+     * Returns the source files that belong to a directory. Files in the topology's own directory have no path prefix.
+     */
     private static List<SourceFile> of(String folder, List<SourceFile> all) {
         return all.stream()
                 .filter(source -> {

@@ -8,7 +8,7 @@ import io.skep.plans.text.value.NameSuggester;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Refuses attributes and blocks that the language's own blocks do not have. */
+/** Reports attributes and nested blocks that are not allowed in one of the language's built-in blocks. */
 public final class AllowedNames {
 
     private final String title;
@@ -28,9 +28,9 @@ public final class AllowedNames {
     }
 
     /**
-     * Checks what stands in a body.
+     * Reports each attribute and nested block of a body that is not among the allowed names.
      *
-     * @param title what the body is of, in messages: {@code run "first"}
+     * @param title how messages refer to the enclosing block, such as {@code run "first"}
      */
     public static void check(
             String title, Body body, Set<String> attributes, Set<String> blocks, Consumer<Diagnostic> problems) {

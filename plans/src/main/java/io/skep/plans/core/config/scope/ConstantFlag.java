@@ -9,14 +9,14 @@ import io.skep.plans.text.value.Value;
 import java.util.Optional;
 
 /**
- * An attribute that is true or false whatever the topology holds, so that nothing may be referred to in it:
- * {@code sensitive}, {@code nullable}.
+ * A boolean attribute that must be constant and may not contain references, such as {@code sensitive} or {@code
+ * nullable}.
  *
- * @param otherwise what it is where it is not written, or wrongly
+ * @param otherwise the value to use if the attribute is absent or invalid
  */
 public record ConstantFlag(String name, boolean otherwise) {
 
-    /** Reads it in a block; what is neither true nor false is reported. */
+    /** Reads the flag from a block. Reports an error if the value is not a boolean. */
     public boolean in(Block block, EvaluationState evaluation) {
         Optional<AttributeSyntax> attribute = block.body().attribute(name);
         if (attribute.isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** One reading of a topology while it is under way: what is being computed, what it needs, what is wrong. */
+/** The mutable state of one topology evaluation: the values being computed, their dependencies and the diagnostics. */
 public final class EvaluationState {
 
     private final Evaluator evaluator;
@@ -38,7 +38,7 @@ public final class EvaluationState {
         return diagnostics;
     }
 
-    /** The value of an expression; empty where it has none, which is then reported. */
+    /** Evaluates an expression. Reports errors and returns empty if evaluation fails. */
     public Optional<Value> value(Expression expression, Scope scope) {
         try {
             return Optional.of(evaluator.value(expression, scope));
@@ -48,12 +48,15 @@ public final class EvaluationState {
         }
     }
 
-    /** The value of an expression; empty where it has none, which the caller must report. */
+    /**
+     * Evaluates an expression without reporting errors. Returns empty if evaluation fails, which the caller must
+     * report.
+     */
     public Optional<Value> quietValue(Expression expression, Scope scope) {
         return evaluator.evaluate(expression, scope, new Diagnostics());
     }
 
-    /** Reports a problem once, even where every instance of a block has it. */
+    /** Reports a diagnostic once, even if every instance of a block produces it. */
     public void report(Diagnostic diagnostic) {
         Diagnostic same = diagnostic.withValues(List.of());
         if (told.add(same)) {
@@ -67,7 +70,9 @@ public final class EvaluationState {
         }
     }
 
-    /** Reports that something is asked for while it is being computed; the result is to be thrown. */
+    /**
+     * Reports that a value was requested during its own computation, and returns the failure for the caller to throw.
+     */
     EvaluationFailure circular(Lazy<?> lazy) {
         List<Lazy<?>> circle = running.subList(running.indexOf(lazy), running.size());
         String way = circle.stream()
@@ -75,18 +80,18 @@ public final class EvaluationState {
                 .collect(Collectors.joining());
         report(Diagnostic.error(
                 "Circular reference",
-                "These need each other, so none of them can be computed: " + way + lazy.title() + ".",
+                "These values depend on each other in a cycle: " + way + lazy.title() + ".",
                 lazy.place()));
         return EvaluationFailure.reported();
     }
 
-    /** Begins to compute something. */
+    /** Marks the start of a computation and starts recording its dependencies. */
     void begin(Lazy<?> lazy) {
         running.add(lazy);
         needs.push(new TreeSet<>());
     }
 
-    /** Ends what was begun last and gives the resources it needed, to be read only. */
+    /** Ends the most recently started computation and returns its dependencies. The caller must not modify the set. */
     SortedSet<Address> end() {
         running.removeLast();
         SortedSet<Address> needed = needs.pop();

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** Something that is computed when it is first asked for: a variable, a local value, the instances of a block. */
+/**
+ * A value that is computed once, on first use, such as a variable, a local value or the instances of a block. Detects
+ * circular references.
+ */
 public final class Lazy<T> {
 
     private final String title;
@@ -21,8 +24,10 @@ public final class Lazy<T> {
     private SortedSet<Address> needs = Collections.emptySortedSet();
 
     /**
-     * @param title in messages: {@code local.workers}
-     * @param computation gives the result, or reports why there is none
+     * Creates a value that is not computed yet.
+     *
+     * @param title its name in messages, such as {@code local.workers}
+     * @param computation returns the result, or reports an error and returns empty
      */
     public Lazy(String title, SourceRange place, EvaluationState evaluation, Supplier<Optional<T>> computation) {
         this.title = title;
@@ -39,12 +44,12 @@ public final class Lazy<T> {
         return place;
     }
 
-    /** The result; fails with an already reported failure where there is none. */
+    /** Returns the result. If there is none, throws a failure whose diagnostics have already been reported. */
     public T get() {
         return computed().orElseThrow(EvaluationFailure::reported);
     }
 
-    /** The result; empty where there is none, which is then reported. */
+    /** Returns the result. Reports errors and returns empty if there is none. */
     public Optional<T> find() {
         try {
             return computed();
@@ -54,7 +59,7 @@ public final class Lazy<T> {
         }
     }
 
-    /** The resources that were referred to while it was computed. */
+    /** Returns the resources that the computation referenced. */
     public SortedSet<Address> needs() {
         return needs;
     }

@@ -8,13 +8,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Where in the tree of modules something stands.
+ * The position of a module instance in the module tree.
  *
- * @param path of the module instance, as addresses begin with it; empty at the top
- * @param folder it comes from, seen from the topology's; empty at the top
- * @param folders those it stands in, its own too
- * @param caller the block that asks for it; none at the top
- * @param needs what everything in it needs: the {@code depends_on} and {@code for_each} of the blocks around it
+ * @param path the address prefix of the instance; empty for the root module
+ * @param folder its source directory, relative to the topology's; empty for the root module
+ * @param folders the source directories of this module and its ancestors
+ * @param caller the {@code module} block that calls it; empty for the root module
+ * @param needs the dependencies that everything in it inherits from the {@code depends_on} and {@code for_each} of the
+ *     enclosing module blocks
  */
 public record ModuleLocation(
         String path, String folder, SortedSet<String> folders, Optional<Block> caller, SortedSet<Address> needs) {
@@ -28,14 +29,14 @@ public record ModuleLocation(
         needs = Collections.unmodifiableSortedSet(new TreeSet<>(needs));
     }
 
-    /** An inner place. */
+    /** Returns the location of a child module. */
     public ModuleLocation inner(String innerPath, String innerFolder, Block block, SortedSet<Address> more) {
         TreeSet<Address> all = new TreeSet<>(needs);
         all.addAll(more);
         return new ModuleLocation(innerPath, innerFolder, folders, Optional.of(block), all);
     }
 
-    /** Whether a folder is one of those this stands in. */
+    /** Returns whether a directory is the source of this module or of one of its ancestors. */
     public boolean within(String other) {
         return folders.contains(other);
     }
@@ -44,7 +45,7 @@ public record ModuleLocation(
         return caller.isEmpty();
     }
 
-    /** A name as it is called from the top: {@code module.shop.var.size}. */
+    /** Returns a name qualified with this module's path, such as {@code module.shop.var.size}. */
     public String full(String name) {
         return path.isEmpty() ? name : path + "." + name;
     }

@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The root {@code var} or {@code local}: named values. What a local value needs, everything that uses it needs. */
+/**
+ * The {@code var} or {@code local} scope root, a group of named values. An expression that uses a value inherits that
+ * value's dependencies.
+ */
 public final class ValueGroup implements Root.Group {
 
     private final String noun;
@@ -23,8 +26,10 @@ public final class ValueGroup implements Root.Group {
     private final Function<String, Scope> scopes;
 
     /**
-     * @param definitions the expressions of values that are defined by one
-     * @param advice how to make a missing member, with NAME for its name
+     * Creates a group.
+     *
+     * @param definitions the defining expression of each value that has one
+     * @param advice a hint on how to declare a missing member, with NAME as the placeholder for its name
      */
     public ValueGroup(
             String noun,

@@ -5,21 +5,21 @@ import io.skep.plans.text.SourceRange;
 import io.skep.plans.text.eval.Scope;
 import io.skep.plans.text.value.Value;
 
-/** One value somebody gave to a variable. */
+/** A value provided for a variable, in the form in which its source supplies it. */
 public sealed interface VariableValue {
 
-    /** Text from the command line or the environment; {@code from} says which: {@code -var size}. */
+    /** Text from the command line or the environment. {@code origin} names the source, such as {@code -var size}. */
     record Raw(String text, String from) implements VariableValue {}
 
-    /** An attribute of a file of variables. */
+    /** An attribute in a variable file. */
     record Written(Expression expression) implements VariableValue {}
 
-    /** An argument of a module, written where the module is asked for. */
+    /** An argument in a {@code module} block, with the scope of the calling module. */
     record Passed(Expression expression, Scope scope) implements VariableValue {}
 
-    /** A value that was computed where {@code place} is. */
+    /** A value that was already computed from the expression at {@code range}. */
     record Valued(Value value, SourceRange place) implements VariableValue {}
 
-    /** A value that was computed before, in a saved plan. */
+    /** A value stored in a saved plan. */
     record Known(Value value) implements VariableValue {}
 }

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** The declared type of a variable. */
 public sealed interface TypeConstraint {
 
-    /** How it is written, for messages. */
+    /** Returns the type in source syntax, for messages. */
     String text();
 
-    /** One of the types without parts; {@code any} takes everything. */
+    /** A primitive type, or {@code any}, which accepts every value. */
     enum Plain implements TypeConstraint {
         STRING,
         NUMBER,
@@ -73,9 +73,9 @@ public sealed interface TypeConstraint {
     }
 
     /**
-     * An attribute of an object.
+     * An attribute of an object type.
      *
-     * @param otherwise the value where it is absent; null where it must be there
+     * @param otherwise the value to use if the attribute is absent, or null if the attribute is required
      */
     record Member(TypeConstraint type, @Nullable Value otherwise) {}
 }

@@ -19,7 +19,10 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Reads type constraints: {@code string}, {@code map(object({size = number, tags = optional(list(string), [])}))}. */
+/**
+ * Parses type constraints, such as {@code string} or {@code map(object({size = number, tags = optional(list(string),
+ * [])}))}.
+ */
 public final class TypeConstraintParser {
 
     private static final List<String> WORDS =
@@ -31,13 +34,17 @@ public final class TypeConstraintParser {
         this.evaluation = evaluation;
     }
 
-    /** The constraint an expression writes; fails with {@link EvaluationFailure}. In YAML and JSON it is a string. */
+    /**
+     * Parses a type expression. In YAML and JSON, the expression is written as a string.
+     *
+     * @throws EvaluationFailure if the expression is not a valid type
+     */
     public TypeConstraint read(Expression expression) {
         return switch (expression) {
             case Literal.Text text -> read(parsed(text));
             case Variable variable -> plain(variable);
             case FunctionCall call -> constructed(call);
-            default -> throw wrong("This is not a type. One looks like string or list(number).", expression);
+            default -> throw wrong("This is not a type. Use a type such as string or list(number).", expression);
         };
     }
 
@@ -49,7 +56,7 @@ public final class TypeConstraintParser {
             case "bool" -> TypeConstraint.Plain.BOOL;
             case "any" -> TypeConstraint.Plain.ANY;
             case "list", "set", "map" ->
-                throw wrong("Write the type of the elements, as in " + name + "(string).", variable);
+                throw wrong("Specify the element type, as in " + name + "(string).", variable);
             default -> throw unknown(name, variable);
         };
     }
@@ -59,7 +66,7 @@ public final class TypeConstraintParser {
             throw unknown(call.name(), call);
         }
         if (call.arguments().size() != 1 || call.name().equals("optional")) {
-            throw wrong("The type \"" + call.name() + "\" cannot be written like this here.", call);
+            throw wrong("The type \"" + call.name() + "\" is not allowed here or has the wrong number of arguments.", call);
         }
         Expression argument = call.arguments().getFirst();
         if (call.name().equals("tuple") && argument instanceof TupleConstructor tuple) {
@@ -73,7 +80,7 @@ public final class TypeConstraintParser {
             case "list" -> new TypeConstraint.ListOf(read(argument));
             case "set" -> new TypeConstraint.SetOf(read(argument));
             case "map" -> new TypeConstraint.MapOf(read(argument));
-            default -> throw wrong("The type \"" + call.name() + "\" cannot be written like this.", call);
+            default -> throw wrong("The type \"" + call.name() + "\" does not accept this argument.", call);
         };
     }
 
@@ -81,7 +88,7 @@ public final class TypeConstraintParser {
         TreeMap<String, TypeConstraint.Member> members = new TreeMap<>();
         for (ObjectEntry entry : object.entries()) {
             if (!(entry.key() instanceof Literal.Text name)) {
-                throw wrong("The attributes of an object type are plain names.", entry.key());
+                throw wrong("The attribute names of an object type must be literal names.", entry.key());
             }
             members.put(name.value(), member(entry.value()));
         }
@@ -93,7 +100,7 @@ public final class TypeConstraintParser {
             return new TypeConstraint.Member(read(written), null);
         }
         if (call.arguments().isEmpty() || call.arguments().size() > 2) {
-            throw wrong("\"optional\" takes a type and perhaps a default.", call);
+            throw wrong("\"optional\" takes a type and, optionally, a default value.", call);
         }
         TypeConstraint type = read(call.arguments().getFirst());
         if (call.arguments().size() == 1) {

@@ -35,14 +35,15 @@ public final class TypeConversion {
     }
 
     /**
-     * The converted value; fails with {@link EvaluationFailure}. Attributes of objects that the type does not name are
-     * left out.
+     * Converts a value to a type. Object attributes that the type does not declare are dropped.
+     *
+     * @throws EvaluationFailure if the value cannot be converted
      */
     static Value convert(Value value, TypeConstraint type, String path, SourceRange place) {
         return convert(value, type, path, place, false);
     }
 
-    /** The same for a value that may be sensitive. The keys of its maps are then left out of messages. */
+    /** Converts a value that may be sensitive. If it is, error messages omit its map keys. */
     public static Value convert(Value value, TypeConstraint type, String path, SourceRange place, boolean sensitive) {
         return new TypeConversion(place, sensitive).value(value, type, path);
     }
@@ -86,15 +87,15 @@ public final class TypeConversion {
         return unified(items, element, path);
     }
 
-    /** With {@code any} for the elements they have one type, too: the one they all can be brought to. */
+    /** If the element type is {@code any}, converts the elements to a single type that fits all of them. */
     private List<Value> unified(List<Value> items, TypeConstraint element, String path) {
         return element == TypeConstraint.Plain.ANY
                 ? Unification.all(items)
-                        .orElseThrow(() -> failure("The elements of \"" + path + "\" must have one type."))
+                        .orElseThrow(() -> failure("All elements of \"" + path + "\" must have the same type."))
                 : items;
     }
 
-    /** Sets of strings have an order of their own; other sets are lists without duplicates. */
+    /** Builds a set. A set of strings is kept sorted; any other set is a list without duplicates. */
     private static Value set(List<Value> items) {
         if (!items.stream().allMatch(Text.class::isInstance)) {
             boolean numbers = items.stream().allMatch(Numeric.class::isInstance);
@@ -149,7 +150,7 @@ public final class TypeConversion {
             Value given = entries.getOrDefault(name, Value.NOTHING);
             Value otherwise = member.otherwise();
             if (otherwise == null && !entries.containsKey(name)) {
-                throw failure("\"" + path + "\" needs the attribute \"" + name + "\".");
+                throw failure("\"" + path + "\" requires the attribute \"" + name + "\".");
             }
             boolean absent = given instanceof Nothing && otherwise != null;
             converted.put(name, absent ? otherwise : value(given, member.type(), path + "." + name));
@@ -158,7 +159,7 @@ public final class TypeConversion {
     }
 
     private EvaluationFailure wrong(Value value, TypeConstraint type, String path) {
-        return failure("\"" + path + "\" must be " + type.text() + ", and this is " + ValuePrinter.kind(value) + ".");
+        return failure("\"" + path + "\" must be " + type.text() + ", but is " + ValuePrinter.kind(value) + ".");
     }
 
     private EvaluationFailure failure(String detail) {

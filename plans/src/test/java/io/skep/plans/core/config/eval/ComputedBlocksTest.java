@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.plans.core.config.Topology;
 import org.junit.jupiter.api.Test;
 
-/** Blocks whose label comes from an expression. */
+/** Tests blocks whose label is computed by an expression. */
 class ComputedBlocksTest {
 
     private static final String VARIABLES = """
@@ -16,7 +16,7 @@ class ComputedBlocksTest {
             """;
 
     @Test
-    void a_computed_label_says_the_same_as_a_written_one() {
+    void a_computed_label_is_equivalent_to_a_literal_label() {
         Topology computed = Example.of(
                         VARIABLES + "host \"a\" {\n  driver = { (var.where) = local.ways[var.where] }\n}\n")
                 .topology();
@@ -30,7 +30,7 @@ class ComputedBlocksTest {
     }
 
     @Test
-    void what_is_wrong_in_it_is_told_at_the_expression() {
+    void reports_errors_in_a_computed_block_at_the_expression() {
         assertThat(Example.of("""
                         host "a" {
                           driver = { lba = {} }

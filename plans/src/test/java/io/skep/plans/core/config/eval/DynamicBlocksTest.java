@@ -31,7 +31,7 @@ class DynamicBlocksTest {
     }
 
     @Test
-    void a_dynamic_block_is_written_once_for_each_element() {
+    void generates_one_block_for_each_element() {
         assertThat(mounts("""
                   mount { source = "/first" }
                   dynamic "mount" {
@@ -57,7 +57,7 @@ class DynamicBlocksTest {
     }
 
     @Test
-    void what_is_written_out_still_sees_the_names_around_it() {
+    void generated_blocks_can_reference_the_enclosing_scope() {
         Value image = Example.of("""
                 host "web" {
                   for_each = { a = ["10.0.0.1"] }
@@ -106,13 +106,13 @@ class DynamicBlocksTest {
     }
 
     @Test
-    void what_is_wrong_is_told_at_its_place() {
+    void reports_invalid_dynamic_blocks_with_their_location() {
         assertThat(problem("dynamic \"mount\" { for_each = 3\n content {} }\n"))
                 .contains("main.hcl:3:")
                 .contains("must be a list, a set or a map");
         assertThat(problem("dynamic \"mount\" { content { source = 1 } }\n"))
-                .contains("needs the attribute \"for_each\"");
-        assertThat(problem("dynamic \"mount\" { for_each = [1] }\n")).contains("one block content");
+                .contains("requires the attribute \"for_each\"");
+        assertThat(problem("dynamic \"mount\" { for_each = [1] }\n")).contains("one content { ... } block");
         assertThat(problem("dynamic { for_each = [1]\n content {} }\n")).contains("one label");
         assertThat(problem("dynamic \"mownt\" { for_each = [1]\n content {} }\n"))
                 .contains("mownt")

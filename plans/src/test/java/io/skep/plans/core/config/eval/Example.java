@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Block types for tests, and reading of topologies written in the test. */
+/** A test fixture that loads an inline topology with a small set of block types. */
 public final class Example {
 
     public static final List<BlockType> TYPES = List.of(
@@ -57,11 +57,11 @@ public final class Example {
         return new TopologyReader(TYPES, Map.of(), diagnostics).read(Path.of("demo"), sources, Map.of(), given);
     }
 
-    /** What is wrong, in the order found. */
+    /** Returns the diagnostics in the order reported. Fails if the topology is valid. */
     public List<String> problems() {
         Optional<Topology> topology = read();
         if (topology.isPresent()) {
-            throw new AssertionError("nothing is wrong");
+            throw new AssertionError("expected errors, but the topology is valid");
         }
         return texts();
     }
@@ -69,7 +69,7 @@ public final class Example {
     public Resource resource(String address) {
         Resource resource = topology().resources().get(Address.parse(address));
         if (resource == null) {
-            throw new AssertionError("no " + address);
+            throw new AssertionError("no resource " + address);
         }
         return resource;
     }
@@ -134,7 +134,7 @@ public final class Example {
         return Schema.of(Attribute.optional("task_history_limit", new Type.Number(true), "How many old tasks stay."));
     }
 
-    /** A block type whose resource, if it has one, has the body as its spec. */
+    /** A block type whose resource, if it creates one, uses the block's body as its spec. */
     private record Kind(String name, boolean named, Schema schema, List<String> outputs, boolean makes)
             implements BlockType {
         @Override

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Values computed again from what a saved plan keeps of them. */
+/** Tests re-evaluating values from the expressions stored in a saved plan. */
 class ExpressionResolverTest {
 
     @ParameterizedTest
@@ -53,14 +53,14 @@ class ExpressionResolverTest {
                 "{a = {b = [host.db.id]}} | {a = {b = [\"id-of-host.db\"]}}",
                 "split(\"-\", host.db.id)[*] | [\"id\", \"of\", \"host.db\"]",
             })
-    void an_unknown_value_is_computed_when_the_outputs_are_there(String expression, String result) {
+    void resolves_an_unknown_value_once_the_outputs_exist(String expression, String result) {
         Value later = output(expression, false);
         assertThat(ValuePrinter.line(later)).contains("(known after apply)");
 
         if (result.equals("never")) {
             assertThatThrownBy(() -> resolver().resolve(reread(later)))
                     .isInstanceOf(UserError.class)
-                    .hasMessageContaining("cannot be computed: Invalid index");
+                    .hasMessageContaining("cannot be evaluated: Invalid index");
             return;
         }
         assertThat(ValuePrinter.line(resolver().resolve(reread(later))).replace("\\\"", "\""))
@@ -84,7 +84,7 @@ class ExpressionResolverTest {
                 "upper(sensitive(\"${local.key}${pathexpand(\"\")}\")) | \"K\"",
                 "sensitive(host.db.id) | \"id-of-host.db\"",
             })
-    void a_secret_is_computed_again_from_its_variable_and_stays_secret(String expression, String result) {
+    void re_evaluates_a_sensitive_value_and_keeps_it_sensitive(String expression, String result) {
         Value kept = reread(output(expression, true));
         assertThat(kept.toString()).doesNotContain("hunter2", "swordfish");
 
@@ -95,7 +95,7 @@ class ExpressionResolverTest {
     }
 
     @Test
-    void a_secret_whose_variable_was_not_given_again_says_how_to_give_it() {
+    void explains_how_to_set_a_missing_sensitive_variable() {
         Value kept = reread(output("\"a${var.password}\"", true));
         ExpressionResolver without = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
 
@@ -106,7 +106,7 @@ class ExpressionResolverTest {
     }
 
     @Test
-    void the_executor_resolves_by_source_and_waits_for_outputs_that_do_not_exist_yet() {
+    void resolving_a_source_returns_empty_until_its_outputs_exist() {
         Source reference = ((Later) output("host.web[\"a\"].address", false)).source();
         Source text = ((Later) output("\"${var.password}@${host.db.id}\"", true)).source();
         ExpressionResolver resolver = resolver();
@@ -124,7 +124,7 @@ class ExpressionResolverTest {
     }
 
     @Test
-    void a_missing_output_is_named() {
+    void names_a_missing_output() {
         ExpressionResolver without = new ExpressionResolver((_, _) -> Optional.empty(), Map.of(), functions());
 
         assertThatThrownBy(() -> without.resolve(output("host.db.address", false)))
@@ -133,7 +133,7 @@ class ExpressionResolverTest {
     }
 
     @Test
-    void the_values_of_sensitive_variables_are_asked_for_again() {
+    void reads_sensitive_variables_from_the_current_inputs() {
         Topology topology = Example.of("""
                         variable "a" { sensitive = true }
                         variable "b" { sensitive = true }
@@ -190,7 +190,7 @@ class ExpressionResolverTest {
         return topology.outputs().getOrDefault("value", Value.NOTHING);
     }
 
-    /** What is left of a value after it was written to a file: of secrets their source alone. */
+    /** Simulates writing a value to a file and reading it back. Only the source of a sensitive value survives. */
     private static Value reread(Value value) {
         return switch (value) {
             case Secret(var _, Source source) -> new Masked("digest", reread(source));

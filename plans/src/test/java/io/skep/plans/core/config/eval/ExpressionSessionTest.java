@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions about a topology that was read: what tests ask. */
+/** Tests evaluating expressions against a loaded topology, as topology tests do. */
 class ExpressionSessionTest {
 
     private static final SourceRange HERE = new SourceRange("t.skeptest.hcl", SourcePosition.START, SourcePosition.START);
@@ -47,7 +47,7 @@ class ExpressionSessionTest {
     }
 
     @Test
-    void what_becomes_known_is_seen_through_locals_and_more_names_are_there() throws IOException {
+    void resolves_known_values_through_locals_and_adds_extra_names() throws IOException {
         ExpressionSession first = read("""
                 network "a" {}
                 locals { id = "the ${network.a.id}" }
@@ -65,7 +65,7 @@ class ExpressionSessionTest {
     }
 
     @Test
-    void a_value_that_was_computed_elsewhere_is_converted_and_refused_at_its_place() throws IOException {
+    void converts_a_computed_input_and_reports_errors_at_its_location() throws IOException {
         String text = """
                 variable "size" {
                   type = number
@@ -98,15 +98,14 @@ class ExpressionSessionTest {
         assertThat(diagnostics.list())
                 .extracting(Diagnostic::toString)
                 .contains(
-                        "t.skeptest.hcl:1:1: Sensitive value for variable; \"var.plain\" is not sensitive, and the value"
-                                + " given to it is.",
+                        "t.skeptest.hcl:1:1: Sensitive value for variable; \"var.plain\" is not declared sensitive, but" + " was given a sensitive value.",
                         "t.skeptest.hcl:1:1: Unknown variable; There is no variable named \"siez\". Did you mean"
                                 + " \"size\"?")
                 .noneMatch(each -> each.contains("hush"));
     }
 
     @Test
-    void test_files_are_no_part_of_a_topology() throws IOException {
+    void test_files_are_not_part_of_the_topology() throws IOException {
         Files.writeString(folder.resolve("one.skeptest.hcl"), "run \"x\" {}\n");
 
         read("locals { a = 1 }\n");

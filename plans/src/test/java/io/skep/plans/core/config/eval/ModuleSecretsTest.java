@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Secrets on their way out of modules; what Terraform does with the same is the model. */
+/** Tests sensitive values in module outputs. The expected behavior follows Terraform. */
 class ModuleSecretsTest {
 
     private static final String MODULE = """
@@ -63,16 +63,15 @@ class ModuleSecretsTest {
                 "module.one.marked == \"a\" ? 1 : 2",
                 "[for word in [\"a\"] : module.one.unmarked]",
             })
-    void an_output_that_shows_a_secret_of_a_module_must_say_so(String expression) {
+    void a_root_output_of_a_sensitive_module_value_must_be_marked_sensitive(String expression) {
         assertThat(calling("output \"shown\" { value = " + expression + " }\n").problems())
-                .containsExactly("main.hcl:17:26: Output of a sensitive value; The output \"shown\" holds a sensitive"
-                        + " value, so it must say so. Write sensitive = true in it.");
+                .containsExactly("main.hcl:17:26: Output refers to sensitive values; The output \"shown\" contains a" + " sensitive value, so it must be marked as sensitive. Add sensitive = true to the block.");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"module.one.open", "module.one.mixed.open", "keys(module.keyed)", "nonsensitive(local.kept)"})
-    void what_a_module_gives_openly_may_be_shown(String expression) {
+    void a_root_output_may_show_a_non_sensitive_module_value(String expression) {
         assertThat(calling("output \"shown\" { value = " + expression + " }\n")
                         .topology()
                         .outputs())
@@ -80,7 +79,7 @@ class ModuleSecretsTest {
     }
 
     @Test
-    void between_modules_a_secret_needs_no_word_and_stays_one() {
+    void a_value_stays_sensitive_in_an_unmarked_module_output() {
         Value shown = calling("""
                         output "shown" {
                           value     = module.one.unmarked
@@ -93,10 +92,10 @@ class ModuleSecretsTest {
                         Secret.class, secret -> assertThat(secret.inner()).isEqualTo(Values.text("a hunter2")));
     }
 
-    /** A secret that stands in the topology is refused, so that this tells whether it is taken for one. */
+    /** A sensitive literal in the topology is rejected, so that error shows that the output is treated as sensitive. */
     @ParameterizedTest
     @ValueSource(strings = {"true", "\"true\"", "1 == 1", "!false"})
-    void an_output_is_sensitive_however_true_is_written(String truth) {
+    void any_constant_true_expression_marks_an_output_sensitive(String truth) {
         assertThat(marked(truth).problems())
                 .containsExactly(
                         "inner/main.hcl:2:15: Secret in the topology; What is to be sensitive here stands in the"
@@ -107,13 +106,13 @@ class ModuleSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"null", "\"yes\"", "1", "[]"})
-    void sensitive_is_true_or_false(String neither) {
+    void sensitive_must_be_a_boolean(String neither) {
         assertThat(marked(neither).problems())
                 .contains("inner/main.hcl:3:15: Invalid attribute; \"sensitive\" must be true or false.");
     }
 
     @Test
-    void whether_something_is_sensitive_depends_on_nothing() {
+    void sensitive_must_not_contain_references() {
         Optional<String> problem = marked("path.module == \".\"").problems().stream()
                 .filter(line -> line.startsWith("inner/main.hcl:3:15"))
                 .findFirst();

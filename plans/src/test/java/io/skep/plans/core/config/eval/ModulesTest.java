@@ -44,7 +44,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_module_brings_its_resources_under_its_own_addresses() {
+    void prefixes_resource_addresses_with_the_module_path() {
         Example example = topology("""
                 module "shop" {
                   source = "./modules/shop"
@@ -64,7 +64,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_module_can_be_asked_for_many_times() {
+    void for_each_creates_one_module_instance_per_key() {
         Topology topology = topology("""
                 module "shop" {
                   source   = "./modules/shop"
@@ -85,7 +85,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_module_can_be_counted_and_be_in_a_module() {
+    void modules_support_count_and_nesting() {
         Topology topology = topology("""
                 module "outer" {
                   source = "./modules/outer"
@@ -104,7 +104,7 @@ class ModulesTest {
     }
 
     @Test
-    void an_output_that_is_known_after_apply_waits_for_the_resource_in_the_module() {
+    void an_unknown_module_output_adds_a_dependency_on_its_resource() {
         Resource probe = topology("""
                 module "shop" {
                   source = "./modules/shop"
@@ -124,7 +124,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_later_value_of_a_module_is_computed_when_its_resource_is_there() {
+    void resolves_an_unknown_module_output_once_its_resource_exists() {
         Value later = topology("""
                 module "shop" {
                   source   = "./modules/shop"
@@ -143,7 +143,7 @@ class ModulesTest {
     }
 
     @Test
-    void depends_on_reaches_into_modules_and_out_of_them() {
+    void depends_on_works_on_and_against_modules() {
         Example example = topology("""
                 network "first" {}
                 module "shop" {
@@ -171,7 +171,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_secret_stays_one_on_its_way_through_modules_and_is_computed_again() {
+    void a_sensitive_module_argument_stays_sensitive_and_keeps_its_source() {
         Example example = Example.of("""
                 variable "password" { sensitive = true }
                 module "shop" {
@@ -199,7 +199,7 @@ class ModulesTest {
     }
 
     @Test
-    void modules_may_use_each_others_outputs_where_these_do_not_need_each_other() {
+    void modules_may_use_each_others_outputs_if_there_is_no_cycle() {
         Topology topology = Example.of("""
                 module "one" {
                   source = "./one"
@@ -227,7 +227,7 @@ class ModulesTest {
     }
 
     @Test
-    void a_module_reads_files_beside_itself() throws IOException {
+    void evaluates_path_module_in_the_calling_module() throws IOException {
         assertThat(topology("""
                 module "shop" {
                   source = "./modules/shop"
@@ -239,7 +239,7 @@ class ModulesTest {
     }
 
     @Test
-    void modules_are_read_from_their_folders(@TempDir Path folder) throws IOException {
+    void loads_modules_from_their_directories(@TempDir Path folder) throws IOException {
         Path modules = Files.createDirectories(folder.resolve("modules/shop"));
         Files.writeString(modules.resolve("main.hcl"), SHOP + "output \"here\" { value = path.module }\n");
         Files.writeString(folder.resolve("main.hcl"), """
@@ -264,12 +264,12 @@ class ModulesTest {
     }
 
     @Test
-    void what_is_wrong_with_a_module_is_told_at_its_place() {
+    void reports_invalid_module_calls_with_their_location() {
         assertThat(topology("module \"shop\" { source = \"./modules/shop\" }\n").problems())
                 .singleElement()
                 .asString()
                 .contains("main.hcl:1:1")
-                .contains("needs a value for its variable \"image\"");
+                .contains("requires a value for the variable \"image\"");
         assertThat(topology("""
                 module "shop" {
                   source = "./modules/shop"
@@ -284,11 +284,11 @@ class ModulesTest {
         assertThat(topology("module \"a\" { source = \"./nowhere\" }").problems())
                 .singleElement()
                 .asString()
-                .contains("The folder nowhere holds no");
+                .contains("The directory nowhere contains no");
         assertThat(topology("module \"a\" { source = \"registry/a\" }").problems())
                 .singleElement()
                 .asString()
-                .contains("begins with ./ or ../");
+                .contains("starts with ./ or ../");
         assertThat(topology("module \"a\" {}").problems())
                 .singleElement()
                 .asString()
@@ -299,14 +299,14 @@ class ModulesTest {
                 .singleElement()
                 .asString()
                 .contains("a/main.hcl:1:23")
-                .contains("hold itself");
+                .contains("calls itself");
         assertThat(Example.of("module \"a\" { source = \"./a\" }")
                         .with("a/main.hcl", "swarm {}")
                         .problems())
                 .singleElement()
                 .asString()
                 .contains("a/main.hcl:1:1")
-                .contains("block \"swarm\" is for the whole topology");
+                .contains("\"swarm\" block applies to the whole topology");
         assertThat(topology("""
                 module "shop" {
                   source = "./modules/shop"

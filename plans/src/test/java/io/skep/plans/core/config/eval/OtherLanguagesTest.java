@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** YAML and JSON are equal spellings. */
+/** Tests that topologies in YAML and JSON are equivalent to those in HCL. */
 class OtherLanguagesTest {
 
     private static final String HCL = """
@@ -127,7 +127,7 @@ class OtherLanguagesTest {
     }
 
     @Test
-    void problems_in_yaml_have_their_places() {
+    void reports_yaml_errors_with_their_location() {
         assertThat(new Example().with("topology.yaml", """
                         network:
                           a: {drivr: overlay}

@@ -28,7 +28,7 @@ class OutputConditionsTest {
     }
 
     @Test
-    void what_uses_an_output_needs_what_that_depends_on() {
+    void using_an_output_inherits_its_depends_on() {
         assertThat(Optional.ofNullable(calling().topology().resources().get(Address.parse("service.web")))
                         .orElseThrow()
                         .needs())
@@ -36,7 +36,7 @@ class OutputConditionsTest {
     }
 
     @Test
-    void what_must_hold_of_an_output_is_read_also_in_a_module() {
+    void reads_output_preconditions_in_child_modules() {
         assertThat(calling().topology().directions().outputs()).singleElement().satisfies(output -> {
             assertThat(output.name()).isEqualTo("module.shop.output.words");
             assertThat(output.asserts()).singleElement().satisfies(condition -> {

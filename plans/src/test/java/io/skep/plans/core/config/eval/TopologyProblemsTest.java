@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong with a topology, told at its place. */
+/** Tests the diagnostics for invalid topologies, including their source locations. */
 class TopologyProblemsTest {
 
     @Test
-    void an_unknown_block_attribute_and_nested_block_are_corrected() {
+    void suggests_corrections_for_unknown_blocks_and_attributes() {
         assertThat(problems("""
                         netwerk "a" {}
                         network "b" { drivr = "overlay" }
@@ -19,14 +19,14 @@ class TopologyProblemsTest {
                         }
                         """))
                 .containsExactly(
-                        "main.hcl:1:1: Unknown block; A topology has no block \"netwerk\". Did you mean \"network\"?",
+                        "main.hcl:1:1: Unknown block; There is no block type \"netwerk\". Did you mean \"network\"?",
                         "main.hcl:2:15: Unknown attribute; network \"b\" has no attribute \"drivr\". Did you mean"
                                 + " \"driver\"?",
                         "main.hcl:5:3: Unknown block; service \"c\" has no block \"updat\". Did you mean \"update\"?");
     }
 
     @Test
-    void missing_and_surplus_parts_are_told() {
+    void reports_missing_and_duplicate_parts() {
         assertThat(problems("""
                         host "a" {}
                         host "b" {
@@ -54,7 +54,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void blocks_and_attributes_that_were_mixed_up_are_explained() {
+    void explains_a_block_written_as_an_attribute_and_vice_versa() {
         assertThat(problems("""
                         service "a" {
                           image  = "x"
@@ -70,7 +70,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void names_written_twice_show_both_places() {
+    void reports_both_locations_of_a_duplicate_name() {
         assertThat(problems("""
                         network "a" {}
                         network "a" {}
@@ -82,14 +82,14 @@ class TopologyProblemsTest {
                         variable "v" { default = 1 }
                         """))
                 .containsExactly(
-                        "main.hcl:2:1: Duplicate block; network \"a\" is already written at main.hcl:1:1.",
+                        "main.hcl:2:1: Duplicate block; network \"a\" is already declared at main.hcl:1:1.",
                         "main.hcl:4:10: Duplicate local value; local.x is already defined at main.hcl:3:10.",
-                        "main.hcl:6:1: Duplicate block; swarm is already written at main.hcl:5:1.",
-                        "main.hcl:8:1: Duplicate block; variable \"v\" is already written at main.hcl:7:1.");
+                        "main.hcl:6:1: Duplicate block; swarm is already declared at main.hcl:5:1.",
+                        "main.hcl:8:1: Duplicate block; variable \"v\" is already declared at main.hcl:7:1.");
     }
 
     @Test
-    void a_circle_names_every_member_with_its_place_once() {
+    void reports_a_cycle_once_with_the_location_of_each_member() {
         assertThat(problems("""
                         locals {
                           a = local.b
@@ -97,13 +97,11 @@ class TopologyProblemsTest {
                           c = local.a
                         }
                         """))
-                .containsExactly("main.hcl:2:3: Circular reference; These need each other, so none of them can be"
-                        + " computed: local.a (main.hcl:2:3) -> local.b (main.hcl:3:3) -> local.c (main.hcl:4:3) ->"
-                        + " local.a.");
+                .containsExactly("main.hcl:2:3: Circular reference; These values depend on each other in a cycle:" + " local.a (main.hcl:2:3) -> local.b (main.hcl:3:3) -> local.c (main.hcl:4:3) -> local.a.");
     }
 
     @Test
-    void a_circle_through_blocks_is_found() {
+    void detects_a_cycle_between_blocks() {
         assertThat(problems("""
                         network "a" { driver = network.b.driver }
                         network "b" { driver = network.a.driver }
@@ -119,7 +117,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void unknown_references_are_corrected() {
+    void suggests_corrections_for_unknown_references() {
         assertThat(problems("""
                         variable "size" { default = 1 }
                         locals { alpha = var.sise }
@@ -133,14 +131,13 @@ class TopologyProblemsTest {
                 .contains(
                         "main.hcl:2:22: Unknown variable; There is no variable named \"sise\". Declare it with variable"
                                 + " \"sise\" {}. Did you mean \"size\"?",
-                        "main.hcl:3:34: Unknown local value; There is no local value named \"alhpa\". Define it in a"
-                                + " block locals { alhpa = ... }. Did you mean \"alpha\"?",
+                        "main.hcl:3:34: Unknown local value; There is no local value named \"alhpa\". Define it with" + " locals { alhpa = ... }. Did you mean \"alpha\"?",
                         "main.hcl:6:23: Unknown network; There is no network named \"frnt\". Did you mean \"front\"?",
                         "main.hcl:6:29: Unknown name; Nothing is named \"netwrk\" here. Did you mean \"network\"?");
     }
 
     @Test
-    void a_problem_in_a_local_value_is_told_once_and_not_again_by_those_who_use_it() {
+    void does_not_repeat_an_error_in_a_local_value_where_it_is_used() {
         assertThat(problems("""
                         locals {
                           bad = 1 / 0
@@ -152,7 +149,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void a_problem_of_every_instance_is_told_once() {
+    void reports_an_error_shared_by_all_instances_once() {
         assertThat(problems("""
                         network "n" {
                           for_each = { a = 1, b = 2 }
@@ -182,21 +179,16 @@ class TopologyProblemsTest {
                         }
                         """).var("secret", "[\"a\"]").problems())
                 .containsExactly(
-                        "main.hcl:8:26: for_each known only after apply; How many instances there are must be known"
-                                + " before anything is made, and this waits for the output \"address\" of host.h.",
-                        "main.hcl:9:23: count known only after apply; How many instances there are must be known"
-                                + " before anything is made, and this waits for the output \"address\" of host.h.",
-                        "main.hcl:10:26: Sensitive value in for_each; The instances of a block are shown by their"
-                                + " keys, so a sensitive value cannot decide on them.",
-                        "main.hcl:11:26: Invalid for_each; \"for_each\" must be a map or a set of strings, and this is"
-                                + " a list. Write toset(...) around it.",
-                        "main.hcl:12:23: Invalid count; \"count\" must be a whole number from 0 to 10000, and this is"
-                                + " -1.",
-                        "main.hcl:14:3: Both for_each and count; A block may have one of them.");
+                        "main.hcl:8:26: for_each known only after apply; The number of instances must be known at" + " plan time, but this value depends on the output \"address\" of host.h.",
+                        "main.hcl:9:23: count known only after apply; The number of instances must be known at" + " plan time, but this value depends on the output \"address\" of host.h.",
+                        "main.hcl:10:26: Sensitive value in for_each; A sensitive value cannot determine the" + " instances of a block, because their keys are displayed.",
+                        "main.hcl:11:26: Invalid for_each; \"for_each\" must be a map or a set of strings, but is" + " a list. Convert it with toset(...).",
+                        "main.hcl:12:23: Invalid count; \"count\" must be a whole number from 0 to 10000, but is -1.",
+                        "main.hcl:14:3: Both for_each and count; A block may set either \"for_each\" or \"count\"," + " but not both.");
     }
 
     @Test
-    void depends_on_is_checked() {
+    void rejects_invalid_depends_on() {
         assertThat(problems("""
                         network "a" { depends_on = [network.bb] }
                         network "b" { depends_on = host.x }
@@ -206,11 +198,11 @@ class TopologyProblemsTest {
                         "main.hcl:1:29: Unknown network; There is no network named \"bb\". Did you mean \"b\"?",
                         "main.hcl:2:28: Invalid depends_on; \"depends_on\" must be a list, as in depends_on ="
                                 + " [host.web].",
-                        "main.hcl:3:30: Invalid depends_on; Here must be a reference to a block, such as host.web.");
+                        "main.hcl:3:30: Invalid depends_on; Expected a reference to a block, such as host.web.");
     }
 
     @Test
-    void depends_on_takes_a_key_only_as_an_instance_has_it() {
+    void a_depends_on_key_must_match_an_instance_key_exactly() {
         assertThat(problems("""
                         network "counted" { count = 2 }
                         network "single" {}
@@ -219,13 +211,13 @@ class TopologyProblemsTest {
                         network "c" { depends_on = [network.single[0]] }
                         """))
                 .containsExactly(
-                        "main.hcl:3:49: Invalid depends_on; There is no instance [2] of this block.",
-                        "main.hcl:4:29: Invalid depends_on; There is no instance [\"1\"] of this block.",
-                        "main.hcl:5:29: Invalid depends_on; There is no instance [0] of this block.");
+                        "main.hcl:3:49: Invalid depends_on; The referenced block has no instance [2].",
+                        "main.hcl:4:29: Invalid depends_on; The referenced block has no instance [\"1\"].",
+                        "main.hcl:5:29: Invalid depends_on; The referenced block has no instance [0].");
     }
 
     @Test
-    void a_value_that_does_not_fit_its_attribute_is_told_at_the_value() {
+    void reports_a_type_mismatch_at_the_value() {
         assertThat(problems("""
                         service "s" {
                           image    = ["x"]
@@ -251,7 +243,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void a_reference_to_another_kind_is_refused() {
+    void rejects_a_reference_to_the_wrong_kind_of_resource() {
         assertThat(problems("""
                         host "h" {
                           driver "lab" {}
@@ -266,7 +258,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void outputs_say_that_they_are_sensitive() {
+    void an_output_with_a_sensitive_value_must_be_marked_sensitive() {
         assertThat(Example.of("""
                         variable "p" {
                           type      = string
@@ -276,15 +268,14 @@ class TopologyProblemsTest {
                         output "b" { valeu = 1 }
                         """).var("p", "x").problems())
                 .containsExactly(
-                        "main.hcl:5:22: Output of a sensitive value; The output \"a\" holds a sensitive value, so it must"
-                                + " say so. Write sensitive = true in it.",
+                        "main.hcl:5:22: Output refers to sensitive values; The output \"a\" contains a sensitive" + " value, so it must be marked as sensitive. Add sensitive = true to the block.",
                         "main.hcl:6:14: Unknown attribute; output \"b\" has no attribute \"valeu\". Did you mean"
                                 + " \"value\"?",
-                        "main.hcl:6:1: Missing attribute; An output needs the attribute \"value\".");
+                        "main.hcl:6:1: Missing attribute; An output requires the attribute \"value\".");
     }
 
     @Test
-    void errors_of_the_syntax_and_of_the_meaning_come_together() {
+    void reports_syntax_and_semantic_errors_together() {
         assertThat(problems("""
                         network "a" { driver = }
                         network "b" { drivr = "overlay" }
@@ -294,7 +285,7 @@ class TopologyProblemsTest {
     }
 
     @Test
-    void a_secret_may_not_stand_in_the_topology() {
+    void rejects_a_default_for_a_sensitive_variable() {
         assertThat(problems("""
                         variable "p" {
                           default   = "hunter2"
@@ -306,9 +297,7 @@ class TopologyProblemsTest {
                         }
                         """))
                 .containsExactly(
-                        "main.hcl:2:3: Secret in the topology; The variable \"p\" is sensitive, so its value must"
-                                + " not stand in a file that is read, kept and planned with. Take the default out and give the"
-                                + " value with SKEP_VAR_p.");
+                        "main.hcl:2:3: Secret in the topology; The sensitive variable \"p\" must not have a" + " default, because saved plans contain the topology's files. Remove the default and set" + " the value with SKEP_VAR_p.");
     }
 
     private static List<String> problems(String hcl) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Topologies and variable files as users type and save them. */
+/** Tests topologies and variable files with the typos, encodings and sizes that users produce. */
 class UsersSpellingsTest {
 
     @TempDir
@@ -33,7 +33,7 @@ class UsersSpellingsTest {
         return DiagnosticRenderer.plain(sources).render(problems);
     }
 
-    /** Fails the reading unless the condition holds. */
+    /** Returns a variable block that makes loading fail unless the condition is true. */
     private String requiring(String condition) {
         return "\nvariable \"probe\" {\n default = 1\n validation {\n condition = " + condition
                 + "\n error_message = \"no\"\n}\n}\n";

@@ -65,18 +65,18 @@ class VariablesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "number | x | \"var.v\" must be number, and this is a string.",
-                "list(number) | [1, \"x\"] | \"var.v[1]\" must be number, and this is a string.",
-                "list(any) | [1, []] | The elements of \"var.v\" must have one type.",
-                "map(list(string)) | {a = [[]]} | \"var.v[\"a\"][0]\" must be string, and this is a list.",
-                "map(bool) | {a = 3} | \"var.v[\"a\"]\" must be bool, and this is a number.",
-                "object({a = number}) | {} | \"var.v\" needs the attribute \"a\".",
-                "tuple([string]) | [] | \"var.v\" must be tuple([string]), and this is a list.",
-                "tuple([number]) | [\"x\"] | \"var.v[0]\" must be number, and this is a string.",
-                "object({a = number}) | {a = \"x\"} | \"var.v.a\" must be number, and this is a string.",
-                "list(string) | a b | \"var.v\" must be list(string), and what -var v gives is no such expression",
+                "number | x | \"var.v\" must be number, but is a string.",
+                "list(number) | [1, \"x\"] | \"var.v[1]\" must be number, but is a string.",
+                "list(any) | [1, []] | All elements of \"var.v\" must have the same type.",
+                "map(list(string)) | {a = [[]]} | \"var.v[\"a\"][0]\" must be string, but is a list.",
+                "map(bool) | {a = 3} | \"var.v[\"a\"]\" must be bool, but is a number.",
+                "object({a = number}) | {} | \"var.v\" requires the attribute \"a\".",
+                "tuple([string]) | [] | \"var.v\" must be tuple([string]), but is a list.",
+                "tuple([number]) | [\"x\"] | \"var.v[0]\" must be number, but is a string.",
+                "object({a = number}) | {a = \"x\"} | \"var.v.a\" must be number, but is a string.",
+                "list(string) | a b | \"var.v\" must be list(string), but the value from -var v is not a valid" + " expression",
             })
-    void a_value_of_another_type_is_refused(String type, String given, String detail) {
+    void rejects_a_value_of_the_wrong_type(String type, String given, String detail) {
         assertThat(Example.of("variable \"v\" { type = " + type + " }")
                         .var("v", given)
                         .problems())
@@ -86,31 +86,29 @@ class VariablesTest {
     }
 
     @Test
-    void a_type_that_is_none_is_corrected() {
+    void suggests_corrections_for_an_invalid_type() {
         assertThat(Example.of("variable \"v\" { type = strng }").var("v", "x").problems())
                 .containsExactly("main.hcl:1:23: Invalid type; There is no type \"strng\". Did you mean \"string\"?");
         assertThat(Example.of("variable \"v\" { type = list }").var("v", "x").problems())
-                .containsExactly("main.hcl:1:23: Invalid type; Write the type of the elements, as in list(string).");
+                .containsExactly("main.hcl:1:23: Invalid type; Specify the element type, as in list(string).");
     }
 
     @Test
-    void a_variable_without_value_tells_how_to_give_one() {
+    void explains_how_to_set_a_variable_that_has_no_value() {
         assertThat(Example.of("variable \"v\" {}").problems())
-                .containsExactly("main.hcl:1:1: No value for variable; The variable \"v\" has no default, and no value"
-                        + " was given. Give it with -var v=..., with SKEP_VAR_v or in skep.skepvars.");
+                .containsExactly("main.hcl:1:1: No value for variable; The variable \"v\" is not set and has no default." + " Set it with -var v=..., with SKEP_VAR_v or in skep.skepvars.");
     }
 
     @Test
-    void an_unknown_variable_is_corrected() {
+    void suggests_a_correction_for_an_unknown_variable() {
         assertThat(Example.of("variable \"size\" { default = 1 }")
                         .var("sise", "2")
                         .problems())
-                .containsExactly("Unknown variable; There is no variable named \"sise\", given with -var. Did you mean"
-                        + " \"size\"?");
+                .containsExactly("Unknown variable; There is no variable named \"sise\", but -var sets it. Did you mean" + " \"size\"?");
     }
 
     @Test
-    void a_value_that_breaks_a_rule_is_refused_with_its_message() {
+    void reports_a_failed_validation_with_its_error_message() {
         Example example = Example.of("""
                 variable "managers" {
                   type    = number
@@ -130,7 +128,7 @@ class VariablesTest {
     }
 
     @Test
-    void null_gives_the_default_where_the_variable_may_not_be_null() {
+    void a_non_nullable_variable_uses_its_default_for_null() {
         String file = "v = null\n";
         assertThat(read("variable \"v\" {\n default = 1\n nullable = false\n}", file))
                 .isEqualTo("{v = 1}");
@@ -138,7 +136,7 @@ class VariablesTest {
     }
 
     @Test
-    void later_sources_of_values_win_over_earlier_ones() throws IOException {
+    void later_variable_sources_override_earlier_ones() throws IOException {
         write("main.hcl", """
                 variable "a" { default = "default" }
                 variable "b" { default = "default" }
@@ -159,7 +157,7 @@ class VariablesTest {
     }
 
     @Test
-    void an_unknown_name_in_a_file_of_variables_is_told_at_its_place() throws IOException {
+    void reports_an_unknown_name_in_a_variable_file_with_its_location() throws IOException {
         write("main.hcl", "variable \"size\" { default = 1 }");
         write("skep.skepvars", "\nsiez = 2\n");
         Diagnostics problems = new Diagnostics();
@@ -177,7 +175,7 @@ class VariablesTest {
     @CsvSource(
             delimiter = '|',
             value = {"a {} | Unexpected block", "[{\"size\": 1}] | Attribute or block expected"})
-    void a_file_of_variables_holds_attributes_only(String text, String summary) throws IOException {
+    void a_variable_file_may_contain_only_attributes(String text, String summary) throws IOException {
         write("main.hcl", "variable \"size\" { default = 1 }");
         write("skep.skepvars", text);
         Diagnostics problems = new Diagnostics();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The functions {@code environment} and {@code program}. */
+/** Tests the {@code environment} and {@code program} functions. */
 class LocalEnvironmentTest {
 
     @TempDir
@@ -37,7 +37,7 @@ class LocalEnvironmentTest {
     private final Diagnostics problems = new Diagnostics();
 
     @Test
-    void what_the_environment_holds_is_a_secret_that_is_asked_for_again() {
+    void an_environment_value_is_sensitive_and_is_read_again_on_resolve() {
         Value told = value("\"x-${environment(\"DB\")}\"", functions(Map.of("DB", "one")));
 
         assertThat(told).isInstanceOfSatisfying(Secret.class, secret -> {
@@ -50,7 +50,7 @@ class LocalEnvironmentTest {
     }
 
     @Test
-    void a_program_gets_its_words_as_they_are_and_is_run_once() throws IOException {
+    void passes_arguments_verbatim_and_runs_a_program_once() throws IOException {
         Functions functions = functions(Map.of());
         String count = "program(\"sh\", \"-c\", \"echo \\\"$1\\\" >> told; cat told\", \"x\", \"a  b $HOME;\")";
 
@@ -65,15 +65,15 @@ class LocalEnvironmentTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            environment("NONE")                 | The environment has no variable "NONE".
-            program("sh", "-c", "echo no >&2; exit 3") | "sh" ended with 3: no
+            environment("NONE")                 | The environment variable "NONE" is not set.
+            program("sh", "-c", "echo no >&2; exit 3") | "sh" exited with status 3: no
             program("/no/such/program")         | "/no/such/program" cannot be run
             program()                           | takes the program and its words
             program("echo", [1])                | takes text, and here is something else
             program("echo", environment("DB"))  | everybody on a machine sees the words
             environment("A", "B")               | takes one argument
             """)
-    void what_cannot_be_asked_is_told(String expression, String message) {
+    void reports_invalid_and_failed_calls(String expression, String message) {
         assertThat(expression(expression, functions(Map.of("DB", "one")))).isEmpty();
         assertThat(problems.list())
                 .singleElement()
@@ -82,7 +82,7 @@ class LocalEnvironmentTest {
     }
 
     @Test
-    void what_only_reads_files_runs_nothing() {
+    void file_only_functions_do_not_run_programs() {
         assertThat(expression("program(\"touch\", \"there\")", Functions.in(folder)))
                 .isEmpty();
         assertThat(problems.list())
@@ -92,7 +92,7 @@ class LocalEnvironmentTest {
     }
 
     @Test
-    void words_that_are_known_later_are_asked_for_later() {
+    void defers_a_program_with_unknown_arguments() {
         Scope scope = Scope.ofValues(new TreeMap<>(
                 Map.of("name", new Value.Later(new Source("host.a.name", Entries.NONE), new TreeSet<>()))));
         Optional<Value> value =

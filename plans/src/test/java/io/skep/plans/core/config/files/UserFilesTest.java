@@ -30,7 +30,7 @@ class UserFilesTest {
     }
 
     @Test
-    void oversize_files_are_refused(@TempDir Path directory) throws IOException {
+    void rejects_oversize_files(@TempDir Path directory) throws IOException {
         Path dump = directory.resolve("dump.sql");
         try (RandomAccessFile file = new RandomAccessFile(dump.toFile(), "rw")) {
             file.setLength(33 << 20);

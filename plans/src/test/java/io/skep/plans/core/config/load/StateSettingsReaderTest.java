@@ -21,7 +21,7 @@ class StateSettingsReaderTest {
     }
 
     @Test
-    void settings_are_those_of_a_workspace() throws IOException {
+    void settings_include_the_workspace() throws IOException {
         String hcl = """
                 skep {
                   name = "shop"
@@ -39,7 +39,7 @@ class StateSettingsReaderTest {
     }
 
     @Test
-    void however_long_a_name_is_two_workspaces_have_two() throws IOException {
+    void truncates_a_long_name_to_keep_workspace_names_distinct() throws IOException {
         String longest = "a".repeat(63);
         String hcl = "skep {\n  name = \"" + longest + "\"\n  state {}\n}\n";
 

@@ -63,7 +63,7 @@ class TopologyReaderTest {
             """;
 
     @Test
-    void a_topology_becomes_its_resources_with_defaults_and_conversions() {
+    void loads_resources_with_defaults_and_converted_values() {
         Topology topology = Example.of(CLUSTER).topology();
 
         assertThat(topology.resources().keySet())
@@ -86,7 +86,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void a_reference_gives_a_need_and_the_place_of_the_block_is_kept() {
+    void a_resource_records_its_dependencies_and_source_location() {
         Resource redis = Example.of(CLUSTER).resource("service.redis");
 
         assertThat(redis.needs()).containsExactly(Address.of("network", "showcase"));
@@ -94,7 +94,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void the_same_sources_and_variables_give_the_same_digest_and_others_another() {
+    void the_digest_changes_only_with_the_sources_or_variables() {
         String digest = Example.of(CLUSTER).topology().digest();
 
         assertThat(Example.of(CLUSTER).topology().digest()).isEqualTo(digest);
@@ -103,7 +103,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void several_files_are_one_scope() {
+    void multiple_files_share_one_scope() {
         Topology topology = Example.of("network \"a\" { driver = local.kind }")
                 .with("other.hcl", "locals { kind = \"bridge\" }")
                 .topology();
@@ -113,13 +113,13 @@ class TopologyReaderTest {
     }
 
     @Test
-    void the_topology_has_the_name_it_says() {
+    void uses_the_declared_topology_name() {
         assertThat(Example.of("skep { name = \"shop\" }\n" + CLUSTER).topology().name())
                 .isEqualTo("shop");
     }
 
     @Test
-    void an_output_of_a_resource_is_known_after_apply_and_gives_a_need() {
+    void a_resource_output_is_unknown_until_apply_and_adds_a_dependency() {
         Resource service = Example.of(CLUSTER + """
                         service "web" {
                           image = "web"
@@ -134,7 +134,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void needs_go_through_locals_profiles_and_depends_on() {
+    void dependencies_propagate_through_locals_profiles_and_depends_on() {
         Topology topology = Example.of(CLUSTER + """
                         locals { join = host.bravo.address }
                         network "n" { driver = "bridge" }
@@ -161,7 +161,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void a_computed_key_needs_and_captures_that_instance_alone() {
+    void a_computed_key_depends_on_and_captures_only_that_instance() {
         Resource service = Example.of(CLUSTER + """
                         service "s" {
                           for_each = local.workers
@@ -175,7 +175,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void count_makes_instances_by_number() {
+    void count_creates_indexed_instances() {
         Topology topology = Example.of("""
                         host "lab" {
                           count = 2
@@ -212,7 +212,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void an_empty_for_each_and_a_count_of_zero_make_nothing() {
+    void an_empty_for_each_and_a_count_of_zero_create_no_instances() {
         assertThat(Example.of("network \"a\" { for_each = {} }\nnetwork \"b\" { count = 0 }")
                         .topology()
                         .resources())
@@ -220,7 +220,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void a_block_of_which_there_is_none_is_checked_all_the_same() {
+    void validates_a_block_that_has_no_instances() {
         assertThat(Example.of("network \"a\" {\n  count = 0\n  drivr = \"overlay\"\n}")
                         .problems())
                 .singleElement()
@@ -229,7 +229,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void a_sensitive_variable_is_a_secret_wherever_it_goes_and_is_not_among_the_kept_variables() {
+    void a_sensitive_variable_stays_sensitive_and_is_not_saved() {
         Topology topology = Example.of("""
                         variable "password" {
                           sensitive = true
@@ -255,7 +255,7 @@ class TopologyReaderTest {
     }
 
     @Test
-    void the_block_without_label_is_referred_to_by_its_type() {
+    void an_unlabeled_block_is_referenced_by_its_type() {
         Topology topology = Example.of(CLUSTER
                         + "service \"s\" { \n image = \"x${swarm.task_history_limit}\" \n args = [swarm.id] \n }")
                 .topology();
