@@ -13,10 +13,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What adopt tells people: how much there is, which attributes it wrote, what it left. Pure. */
+/**
+ * Renders the summary that {@code skep adopt} prints: the number of resources of each kind, the attributes that were
+ * written, and whatever was not adopted. Has no side effects.
+ */
 public record AdoptReport(LiveSwarm live) {
 
-    /** The lines. */
+    /** Returns the summary as text. */
     public String text() {
         StringBuilder text = new StringBuilder("Attributes written:\n");
         attributes()
@@ -25,23 +28,23 @@ public record AdoptReport(LiveSwarm live) {
                         .append(" (")
                         .append(told.number)
                         .append("): ")
-                        .append(told.paths.isEmpty() ? "all as usual" : String.join(", ", told.paths))
+                        .append(told.paths.isEmpty() ? "defaults only" : String.join(", ", told.paths))
                         .append('\n'));
         List<String> left = left();
         if (!left.isEmpty()) {
-            text.append("\nNot in the topology, and left as it is:\n");
+            text.append("\nNot added to the topology, and left unchanged:\n");
             left.forEach(line -> text.append("  ").append(line).append('\n'));
         }
         return text.toString();
     }
 
-    /** Everything that the topology does not say. */
+    /** Returns one line for each part of the live swarm that the generated topology does not describe. */
     public List<String> left() {
         List<String> left = new ArrayList<>(live.left());
         live.members().stream()
                 .filter(member -> member.host().isEmpty())
                 .map(member ->
-                        "node " + member.hostname() + " (" + member.address() + ") is none of the topology's hosts")
+                        "node " + member.hostname() + " (" + member.address() + ") is not a host in this topology")
                 .forEach(left::add);
         all().forEach(each -> each.unsaid().forEach(what -> left.add(each.address() + ": " + what)));
         return left;

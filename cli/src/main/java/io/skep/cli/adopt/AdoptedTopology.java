@@ -12,13 +12,14 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * The file that asks for a live swarm: its settings, all that is in it, and the blocks that take it up. Pure.
+ * Generates the HCL file that describes a live swarm: its settings, its objects, and the {@code import} blocks that
+ * bring them under management. Has no side effects.
  *
- * @param hosts ids of hosts and engines that no state has yet, by address; they are taken up too
+ * @param hosts the IDs of hosts and engines that are not in the state yet, by address; they are imported too
  */
 public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hosts) {
 
-    /** The whole file, laid out. */
+    /** Returns the formatted content of the file. */
     public String text() {
         HclBlockWriter blocks =
                 new HclBlockWriter(live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
@@ -34,11 +35,11 @@ public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hosts) 
         return laidOut("adopted.hcl", text.toString());
     }
 
-    /** Lays a text out that skep itself wrote. */
+    /** Formats HCL that skep generated. */
     public static String laidOut(String name, String text) {
         Diagnostics problems = new Diagnostics();
         return HclFormatter.format(new SourceFile(name, text), problems)
-                .orElseThrow(() -> new UserError("Cannot write " + name + ": " + problems.list()));
+                .orElseThrow(() -> new UserError("Cannot format the generated file " + name + ": " + problems.list()));
     }
 
     private static String taken(String to, String id) {

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Blocks in HCL, in the order of their schemas; to be laid out afterwards. Pure.
+ * Writes adopted resources as unformatted HCL blocks, with attributes in schema order. Has no side effects.
  *
- * @param named the resources that the topology has: what refers to others does so by their names
+ * @param named the resources declared in the topology; a reference to any other resource is written as a quoted name
  */
 public record HclBlockWriter(Set<Address> named) {
 
@@ -26,14 +26,14 @@ public record HclBlockWriter(Set<Address> named) {
         named = Set.copyOf(named);
     }
 
-    /** A whole block with its label; without one where there is only one of its kind. */
+    /** Returns a complete block. Pass {@code false} for {@code label} if only one resource of the kind can exist. */
     public String block(AdoptedResource adopted, boolean label) {
         return adopted.address().kind()
                 + (label ? " " + ValuePrinter.quoted(adopted.address().name()) : "")
                 + braces(adopted.schema(), adopted.body());
     }
 
-    /** What stands between the braces, with them. */
+    /** Returns the body of a block, including its braces. */
     public String braces(Schema schema, Entries body) {
         String inner = inner(schema, body);
         return inner.isEmpty() ? " {}\n" : " {\n" + inner + "}\n";
@@ -81,7 +81,7 @@ public record HclBlockWriter(Set<Address> named) {
         return ValuePrinter.line(value);
     }
 
-    /** Whether a text reads better in lines. */
+    /** Returns whether a string is easier to read as a heredoc. */
     private static boolean heredoc(String text) {
         return text.endsWith("\n")
                 && text.indexOf('\n') < text.length() - 1

@@ -17,18 +17,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes into the {@code host} blocks of a topology that the hosts have engines and what they are in a swarm. What stands there already stays. Pure.
+ * Adds {@code engine} and swarm membership blocks to the {@code host} blocks of a topology. Existing nested blocks are
+ * kept. Has no side effects.
  *
- * @param blocks what is to stand in them, by the addresses of the hosts
+ * @param blocks the blocks to add, by host address
  */
 public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) {
 
     private static final HclBlockWriter TEXT = new HclBlockWriter(Set.of());
 
     /**
-     * The files that change, by name.
+     * Returns the new content of each file that changes, by file name.
      *
-     * @throws UserError where a block stands for several hosts that are different nodes, or is in no file of HCL
+     * @throws UserError if the instances of one host block have different node settings, or if the block is not in an
+     *     HCL file
      */
     public SortedMap<String, String> of(List<SourceFile> files) {
         SortedMap<String, List<AdoptedResource>> byName = byName();
@@ -42,23 +44,18 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
             }
         }
         if (!byName.isEmpty()) {
-            throw new UserError("The block of host." + byName.firstKey()
-                    + " is in no *.hcl file of the topology's folder;" + " adopt writes into such blocks only");
+            throw new UserError("host." + byName.firstKey() + " is not declared in a *.hcl file in the topology directory. " + "`skep adopt` can only edit host blocks in those files.");
         }
         return changed;
     }
 
-    /** What is to stand in each block, whose instances must all be alike. */
+    /** Returns the blocks to add, by host block name. All instances of a host block must need the same blocks. */
     private SortedMap<String, List<AdoptedResource>> byName() {
         TreeMap<String, List<AdoptedResource>> byName = new TreeMap<>();
         for (Map.Entry<Address, List<AdoptedResource>> host : blocks.entrySet()) {
             List<AdoptedResource> before = byName.putIfAbsent(host.getKey().name(), host.getValue());
             if (before != null && !bodies(before).equals(bodies(host.getValue()))) {
-                throw new UserError("The hosts of host." + host.getKey().name()
-                        + " are different nodes (role, labels, availability or legacy swarm of "
-                        + before.getFirst().address() + " and "
-                        + host.getValue().getFirst().address()
-                        + "). Give each kind of them a host block of its own");
+                throw new UserError("The instances of host." + host.getKey().name() + " have different node settings: " + before.getFirst().address() + " and " + host.getValue().getFirst().address() + " differ in role, labels, availability or legacy swarm. " + "Declare a separate host block for each kind of node.");
             }
         }
         return byName;

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Host blocks for machines that are there, all reached in one way. Pure.
+ * Generates {@code host} blocks for existing machines that share the same SSH settings. Has no side effects.
  *
- * @param user whom to log in as
- * @param key the private key file; empty: the SSH agent's
- * @param port of the SSH servers
- * @param knownHosts the file that lists their keys; empty: the user's own
+ * @param user the SSH user
+ * @param key the private key file, or empty to use the SSH agent
+ * @param port the SSH port
+ * @param knownHosts the file that lists the host keys, or empty to use the user's default file
  */
 public record HostBlockWriter(String user, Optional<String> key, int port, Optional<String> knownHosts) {
 
     private static final int USUAL_PORT = 22;
 
-    /** The file, laid out. */
+    /** Returns the formatted content of the file, given the address of each host by label. */
     public String of(Map<String, String> addresses) {
         StringBuilder text = new StringBuilder();
         addresses.forEach((name, address) -> {
@@ -37,7 +37,7 @@ public record HostBlockWriter(String user, Optional<String> key, int port, Optio
         return AdoptedTopology.laidOut("hosts.hcl", text.toString());
     }
 
-    /** A label for a machine of this host name that no other one has. */
+    /** Derives a valid block label from a hostname. The label is not a key of {@code taken}. */
     public static String label(String hostname, Map<String, String> taken) {
         String plain = hostname.replaceAll("[^A-Za-z0-9_-]", "-");
         String label = ValuePrinter.isName(plain) ? plain : "host-" + plain;

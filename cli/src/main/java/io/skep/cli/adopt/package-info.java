@@ -1,4 +1,7 @@
-/** Writes what was found of a live swarm as the text of a topology. Reads and writes texts only; no host is asked here. */
+/**
+ * Generates topology files from the observed state of a live swarm. This package only transforms text and never
+ * contacts a host.
+ */
 @NullMarked
 package io.skep.cli.adopt;
 

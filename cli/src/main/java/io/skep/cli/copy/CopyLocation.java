@@ -3,14 +3,14 @@ package io.skep.cli.copy;
 import java.util.Optional;
 
 /**
- * Where a file is, as people type it for scp: {@code bravo:/etc/hosts}, or a path of this machine.
+ * A source or destination in scp syntax: {@code bravo:/etc/hosts}, or a local path.
  *
- * @param host empty: this machine
- * @param path as it is written; {@code .} where nothing stands behind the colon
+ * @param host the remote host, or empty for the local machine
+ * @param path the path as written, or {@code .} if nothing follows the colon
  */
 public record CopyLocation(Optional<String> host, String path) {
 
-    /** A colon before the first slash ends the name of a host. */
+    /** Parses a command-line argument. A colon before the first slash ends the host name. */
     public static CopyLocation of(String typed) {
         int colon = typed.indexOf(':');
         int slash = typed.indexOf('/');
@@ -21,12 +21,12 @@ public record CopyLocation(Optional<String> host, String path) {
         return new CopyLocation(Optional.of(typed.substring(0, colon)), path.isEmpty() ? "." : path);
     }
 
-    /** What is in this folder under a name. */
+    /** Returns the location of the named entry in this directory. */
     CopyLocation in(String name) {
         return new CopyLocation(host, path.endsWith("/") ? path + name : path + "/" + name);
     }
 
-    /** The last part of the path; {@code .} and {@code ..} have none of their own. */
+    /** Returns the last path segment, or an empty string if it is {@code .} or {@code ..}. */
     String name() {
         String bare = path.replaceAll("/+$", "");
         String last = bare.substring(bare.lastIndexOf('/') + 1);

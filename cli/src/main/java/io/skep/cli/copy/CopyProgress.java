@@ -9,7 +9,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Locale;
 
-/** Tells how far each file is: on a terminal in one line that moves on, else in one line when the file is copied. Used by one thread. */
+/**
+ * Prints the progress of each file copy. A terminal gets one line that is updated in place. Any other output gets one
+ * line when the file is complete.
+ *
+ * <p>Not thread-safe.
+ */
 public final class CopyProgress {
 
     private static final Duration BETWEEN = Duration.ofMillis(200);

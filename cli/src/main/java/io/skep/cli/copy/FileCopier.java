@@ -10,27 +10,31 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Copies files as scp does: into the target where that is a folder, else to its name. What goes from host to host goes through this
- * machine, which keeps none of it.
+ * Copies files as scp does: into the destination if it is a directory, and otherwise to the destination's name.
+ * Host-to-host copies are streamed through the local machine and are not stored on it.
  *
- * @param trees the files of a host, or of this machine for none
- * @param recursive whether folders are copied with what is in them
+ * @param trees returns the file tree of a host, or of the local machine for an empty argument
+ * @param recursive whether directories are copied with their contents
  */
 public record FileCopier(Function<Optional<String>, FileTree> trees, boolean recursive, CopyProgress report) {
 
     private static final int PIECE = 256 * 1024;
 
-    /** Copies all of them; what cannot be copied is a {@link UserError} that names it, and what was copied before stays. */
+    /**
+     * Copies all sources to the destination.
+     *
+     * @throws UserError if a file cannot be copied; the error names the file, and files that were already copied remain
+     */
     public void copy(List<CopyLocation> from, CopyLocation to) {
         boolean folder = at(to).map(FileTree.Entry::folder).orElse(false);
         if (from.size() > 1 && !folder) {
-            throw new UserError(to + " is no folder, and several files are to be copied into it.");
+            throw new UserError("Cannot copy multiple files: " + to + " is not a directory.");
         }
         for (CopyLocation each : from) {
             FileTree.Entry entry =
-                    at(each).orElseThrow(() -> new UserError("There is no file or folder " + each + "."));
+                    at(each).orElseThrow(() -> new UserError("No such file or directory: " + each));
             if (entry.folder() && !recursive) {
-                throw new UserError(each + " is a folder. To copy it with what is in it, type: skep scp -r");
+                throw new UserError(each + " is a directory. Run `skep scp -r` to copy it recursively.");
             }
             String name = each.name();
             copy(each, entry, folder && !name.isEmpty() ? to.in(name) : to);
@@ -52,7 +56,7 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
     private void folder(CopyLocation from, FileTree.Entry entry, CopyLocation to) throws IOException {
         Optional<FileTree.Entry> there = at(to);
         if (there.isPresent() && !there.get().folder()) {
-            throw new UserError(to + " is a file, and " + from + " is a folder.");
+            throw new UserError("Cannot overwrite file " + to + " with directory " + from + ".");
         } else if (there.isEmpty()) {
             tree(to).make(to.path(), entry.mode());
         }
@@ -63,7 +67,7 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
 
     private void file(CopyLocation from, FileTree.Entry entry, CopyLocation to) throws IOException {
         if (from.equals(to)) {
-            throw new UserError(from + " is to be copied to itself.");
+            throw new UserError("Cannot copy " + from + " to itself.");
         }
         report.begins(from, to, entry.size());
         long copied = 0;
@@ -83,7 +87,7 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
         try {
             return tree(place).at(place.path());
         } catch (IOException failed) {
-            throw new UserError("Cannot look at " + place + ": " + reason(failed), failed);
+            throw new UserError("Cannot access " + place + ": " + reason(failed), failed);
         }
     }
 

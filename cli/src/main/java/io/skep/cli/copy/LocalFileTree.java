@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of this machine.
+ * Gives access to the files of the local machine.
  *
- * @param folder where relative paths begin
+ * @param folder the directory against which relative paths are resolved
  */
 public record LocalFileTree(Path folder) implements FileTree {
 

@@ -1,4 +1,4 @@
-/** Copies files between this machine and hosts, and from host to host. */
+/** Copies files between the local machine and hosts, and from one host to another. */
 @NullMarked
 package io.skep.cli.copy;
 

@@ -10,10 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Boxes and the arrows between them, before they are drawn. Immutable, and in the same order for the same inputs.
+ * A directed graph of resources or plan steps, ready to be rendered. Immutable. The same input always produces the same
+ * order.
  *
- * @param boxes their texts by their ids
- * @param arrows each from what waits to what it waits for
+ * @param boxes the label of each node, by ID
+ * @param arrows the edges, each from a dependent to its dependency
  */
 public record DependencyGraph(SortedMap<String, String> boxes, List<Arrow> arrows) {
     public DependencyGraph {
@@ -21,10 +22,10 @@ public record DependencyGraph(SortedMap<String, String> boxes, List<Arrow> arrow
         arrows = List.copyOf(arrows);
     }
 
-    /** From what waits to what it waits for, by the ids of their boxes. */
+    /** An edge from a dependent to its dependency, by node ID. */
     public record Arrow(String from, String to) {}
 
-    /** The resources of a topology and what they need. */
+    /** Returns the graph of a topology's resources and their dependencies. */
     public static DependencyGraph of(SortedMap<Address, Resource> resources) {
         TreeMap<String, String> boxes = new TreeMap<>();
         List<Arrow> arrows = new ArrayList<>();
@@ -37,7 +38,7 @@ public record DependencyGraph(SortedMap<String, String> boxes, List<Arrow> arrow
         return new DependencyGraph(boxes, arrows);
     }
 
-    /** The steps of a plan and what each comes after; what follows from other arrows is left out. */
+    /** Returns the graph of a plan's steps and their ordering. Edges that are implied by other edges are omitted. */
     public static DependencyGraph of(Plan plan) {
         TreeMap<String, String> boxes = new TreeMap<>();
         List<Arrow> arrows = new ArrayList<>();

@@ -1,10 +1,10 @@
 package io.skep.cli.graph;
 
-/** A drawing in Graphviz's language DOT, to be given to {@code dot -Tsvg}. */
+/** Renders a dependency graph in Graphviz's DOT language, as input for {@code dot -Tsvg}. */
 public final class DotRenderer {
     private DotRenderer() {}
 
-    /** The text, ending with a line feed. */
+    /** Returns the DOT source, ending with a newline. */
     public static String of(DependencyGraph drawing) {
         StringBuilder out = new StringBuilder("digraph skep {\n  rankdir = \"LR\";\n  node [shape = rect];\n");
         drawing.boxes()

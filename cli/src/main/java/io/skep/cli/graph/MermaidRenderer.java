@@ -3,11 +3,11 @@ package io.skep.cli.graph;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A drawing in the language Mermaid, which pages of documentation show as a picture. */
+/** Renders a dependency graph as a Mermaid flowchart, which documentation sites display as a diagram. */
 public final class MermaidRenderer {
     private MermaidRenderer() {}
 
-    /** The text, ending with a line feed. */
+    /** Returns the Mermaid source, ending with a newline. */
     public static String of(DependencyGraph drawing) {
         StringBuilder out = new StringBuilder("flowchart LR\n");
         Map<String, String> names = new HashMap<>();

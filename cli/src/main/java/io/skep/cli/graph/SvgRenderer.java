@@ -15,7 +15,10 @@ import org.eclipse.elk.graph.ElkEdgeSection;
 import org.eclipse.elk.graph.ElkNode;
 import org.eclipse.elk.graph.util.ElkGraphUtil;
 
-/** A drawing as a picture in SVG. The Eclipse Layout Kernel places boxes and arrows; it is loaded for this only. */
+/**
+ * Renders a dependency graph as an SVG image. The Eclipse Layout Kernel positions the nodes and edges, and is loaded
+ * only for this purpose.
+ */
 public final class SvgRenderer {
     private static final double LETTER = 7.3;
     private static final double MARGIN = 24;
@@ -25,7 +28,7 @@ public final class SvgRenderer {
 
     private SvgRenderer() {}
 
-    /** The document, ending with a line feed. */
+    /** Returns the SVG document, ending with a newline. */
     public static String of(DependencyGraph drawing) {
         return new SvgRenderer().draw(drawing);
     }

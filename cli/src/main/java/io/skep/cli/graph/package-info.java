@@ -1,4 +1,4 @@
-/** What needs what, as pictures: the text of DOT and Mermaid, and SVG laid out by a library. */
+/** Renders dependency graphs as DOT, Mermaid or SVG. */
 @NullMarked
 package io.skep.cli.graph;
 

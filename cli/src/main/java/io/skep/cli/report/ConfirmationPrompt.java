@@ -9,24 +9,29 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A question about something other than a plan.
+ * Asks the user to confirm an action other than applying a plan.
  *
- * @param text what is asked, with what to type for it
- * @param yes the only answer that means yes
+ * @param text the question, including what to type to confirm
+ * @param expectedAnswer the only answer that confirms
  */
-public record ConfirmationPrompt(CommandContext around, String text, String yes) {
+public record ConfirmationPrompt(CommandContext around, String text, String expectedAnswer) {
 
-    /** One that {@code yes} agrees to. */
+    /** Creates a prompt that the user confirms by typing {@code yes}. */
     public static ConfirmationPrompt yes(CommandContext around, String question) {
-        return new ConfirmationPrompt(around, question + " Only \"yes\" means yes.", "yes");
+        return new ConfirmationPrompt(around, question + " Type \"yes\" to confirm.", "yes");
     }
 
-    /** About something that cannot be undone: only the name of the topology agrees to it. */
+    /** Creates a prompt for an irreversible action, which the user confirms by typing the topology name. */
     public static ConfirmationPrompt name(CommandContext around, String name) {
-        return new ConfirmationPrompt(around, "\nTo have it done, type the name of the topology, " + name + ".", name);
+        return new ConfirmationPrompt(around, "\nTo confirm, type the name of the topology: " + name, name);
     }
 
-    /** Waits for an answer; where nobody can give one, it is an error that says what to type instead. */
+    /**
+     * Prints the prompt, waits for an answer and returns whether the user confirmed.
+     *
+     * @param unasked the command that skips this prompt
+     * @throws UserError if standard input has ended; the error suggests that command
+     */
     public boolean agrees(String unasked) {
         around.out().print(text + "\n  Answer: ");
         around.out().flush();
@@ -35,12 +40,11 @@ public record ConfirmationPrompt(CommandContext around, String text, String yes)
             around.out().println();
             if (answer == null) {
                 throw new UserError(
-                        "Nobody is there to answer; nothing was done. Type the command in a terminal, or type: "
-                                + unasked);
+                        "Cannot ask for confirmation because no input is available. Nothing was changed. " + "Run the command in a terminal, or run: " + unasked);
             }
-            return answer.strip().equals(yes);
+            return answer.strip().equals(expectedAnswer);
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the answer", unreadable);
+            throw new UncheckedIOException("cannot read the answer from standard input", unreadable);
         }
     }
 }

@@ -22,7 +22,9 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.SortedMap;
 
-/** To a person: words, colours where the terminal has them. Errors go to the error stream. */
+/**
+ * Reports a command's progress and result as text, in color if the terminal supports it. Errors go to standard error.
+ */
 public final class HumanReporter implements Reporter {
     private final AnsiStyle paint;
     private final PlanDetail view;
@@ -84,7 +86,7 @@ public final class HumanReporter implements Reporter {
     @Override
     public void done(PlanSummary summary, String operation, String took) {
         String what = operation.equals("destroy") ? "Destroy" : operation.equals("import") ? "Import" : "Apply";
-        screen.say(paint.bold(paint.green(what + " complete")) + " in " + took + ": " + summary.done() + ".");
+        screen.say(paint.bold(paint.green(what + " complete!")) + " Resources: " + summary.done() + ". Took " + took + ".");
     }
 
     @Override

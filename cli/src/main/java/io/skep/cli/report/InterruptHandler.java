@@ -7,8 +7,11 @@ import io.skep.plans.core.runtime.StopSignal;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What Ctrl-C and SIGTERM mean to an apply. While it only looks, it ends at once. Once steps run, the first signal ends
- * waiting and lets other steps finish, the second breaks them off, and a third leaves them where they are: the journal makes that harmless.
+ * Handles Ctrl-C and SIGTERM during an apply.
+ *
+ * <p>During the refresh, a signal ends the command immediately. Once steps are running, the first signal cancels waits
+ * and lets the other running steps finish. The second signal aborts those steps. The third halts the JVM, which is safe
+ * because the journal records the progress.
  */
 public final class InterruptHandler implements EventListener {
     private final EventListener next;
@@ -32,7 +35,7 @@ public final class InterruptHandler implements EventListener {
         next.on(event);
     }
 
-    /** A signal came. Never interrupts the applying thread once it may be writing the journal. */
+    /** Handles one signal. Never interrupts the apply thread once it may be writing the journal. */
     public void signal() {
         stop.ask();
         if (looks.get() > 0) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 
-/** To a program: JSON lines. */
+/** Reports a command's progress and result as JSON lines, for {@code -json}. */
 public final class JsonReporter implements Reporter {
     private final JsonProgress lines;
     private final Ticker ticker;

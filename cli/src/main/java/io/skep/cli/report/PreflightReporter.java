@@ -6,7 +6,10 @@ import io.skep.provision.doctor.Finding;
 import io.skep.provision.doctor.HostPreflight;
 import java.util.List;
 
-/** Tells what hosts were looked over before an apply, and what was found: in the doctor's words. */
+/**
+ * Reports the progress and findings of the preflight checks that run before an apply. Findings have the same wording as
+ * in {@code skep doctor}.
+ */
 public record PreflightReporter(Reporter report) implements HostPreflight.Told {
 
     @Override

@@ -10,33 +10,41 @@ import io.skep.plans.text.value.Value;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Tells what a command finds and does: to a person, or to a program with {@code -json}. */
+/** Reports a command's progress and result, either as text or, with {@code -json}, as JSON lines. */
 public interface Reporter extends AutoCloseable {
 
-    /** Where progress goes. */
+    /** Returns the display that shows progress. */
     ProgressDisplay screen();
 
-    /** Errors and warnings. */
+    /** Reports errors and warnings. */
     void diagnostics(List<Diagnostic> diagnostics, Sources sources);
 
-    /** What ended the command before its time; the error stream gets it besides. */
+    /** Reports the exception that aborted the command. The exception is also printed to standard error. */
     void failed(RuntimeException failure);
 
-    /** A plan; {@code known} are the outputs after the last apply. */
+    /**
+     * Reports a plan.
+     *
+     * @param known the outputs after the last apply
+     */
     void plan(Plan plan, SortedMap<String, Value> known);
 
-    /** What the hosts of the plan just told cost. */
+    /** Reports the cost of the hosts in the plan that was just reported. */
     void costs(FleetCost cost);
 
-    /** That a plan is about to be carried out, which a saved one is without having been told. */
+    /** Announces that a plan is about to be applied. A saved plan is applied without being reported first. */
     void begins(Plan plan);
 
-    /** That everything planned is done; {@code operation} is {@code apply} or {@code destroy}. */
+    /**
+     * Reports that the whole plan was applied.
+     *
+     * @param operation {@code apply}, {@code destroy} or {@code import}
+     */
     void done(PlanSummary summary, String operation, String took);
 
     void outputs(SortedMap<String, Value> outputs);
 
-    /** Something a person may want to know or type next; programs are not told. */
+    /** Prints a hint, such as the command to run next. JSON output omits hints. */
     void advice(String text);
 
     @Override

@@ -6,13 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Does something at Ctrl-C and SIGTERM instead of ending the JVM, until it is closed. The only public way to do that is
- * {@code sun.misc.Signal}, which the compiler warns about however it is named; hence by reflection.
+ * Runs a handler on Ctrl-C and SIGTERM instead of exiting the JVM, until it is closed.
+ *
+ * <p>The only public API for this is {@code sun.misc.Signal}. It is called through reflection because any direct
+ * reference causes a compiler warning.
  */
 public final class Signals implements AutoCloseable {
     private final Map<String, Object> before = new LinkedHashMap<>();
 
-    /** From now on {@code act} is called at each signal, by a thread of the JVM's. */
+    /** Installs a handler that is called on a JVM thread for each signal. */
     public static Signals during(Runnable act) {
         Signals signals = new Signals();
         try {
@@ -31,7 +33,7 @@ public final class Signals implements AutoCloseable {
                 signals.before.put(name, set(name, handler, ours));
             }
         } catch (ReflectiveOperationException absent) {
-            throw new IllegalStateException("this Java has no sun.misc.Signal; use a JDK 25", absent);
+            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", absent);
         }
         return signals;
     }
@@ -44,7 +46,7 @@ public final class Signals implements AutoCloseable {
                 set(each.getKey(), handler, each.getValue());
             }
         } catch (ReflectiveOperationException absent) {
-            throw new IllegalStateException("this Java has no sun.misc.Signal; use a JDK 25", absent);
+            throw new IllegalStateException("this Java runtime does not provide sun.misc.Signal; use JDK 25", absent);
         }
     }
 

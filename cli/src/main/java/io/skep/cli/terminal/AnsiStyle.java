@@ -2,11 +2,11 @@ package io.skep.cli.terminal;
 
 import io.skep.plans.hcl.diagnostic.DiagnosticStyle;
 
-/** Colours text for a terminal, or leaves it as it is. Immutable. */
+/** Adds terminal colors to text, or leaves the text unchanged. Immutable. */
 public enum AnsiStyle {
-    /** No escape sequence is ever written. */
+    /** Never writes an escape sequence. */
     PLAIN,
-    /** ANSI colours, the sixteen that every terminal theme defines. */
+    /** Uses the 16 ANSI colors that every terminal theme defines. */
     COLOURED;
 
     public String green(String text) {
@@ -33,7 +33,7 @@ public enum AnsiStyle {
         return wrap("2", text);
     }
 
-    /** The same colours for the parts of a diagnostic. */
+    /** Returns the matching style for the parts of a diagnostic. */
     public DiagnosticStyle ofDiagnostics() {
         return (part, text) -> switch (part) {
             case ERROR_HEADING -> bold(red(text));
@@ -44,7 +44,7 @@ public enum AnsiStyle {
         };
     }
 
-    /** A change's sign in its colour: green for what comes, yellow for what changes, red for what goes. */
+    /** Colors a change symbol: green for create, yellow for update and red for destroy. */
     public String sign(String sign) {
         return switch (sign) {
             case "+" -> green(sign);

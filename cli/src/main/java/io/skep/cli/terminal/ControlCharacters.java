@@ -3,7 +3,10 @@ package io.skep.cli.terminal;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** Spells out characters that a terminal would act on, as the topology language and JSON do, so that text cannot alter the screen. */
+/**
+ * Escapes characters that a terminal would interpret, using the notation of the topology language and JSON, so that
+ * text cannot alter the screen.
+ */
 public final class ControlCharacters {
 
     /** Colors and text styles that leave text legible: no concealing, no black and no backgrounds. */
@@ -22,7 +25,10 @@ public final class ControlCharacters {
         return escape(name.toString()).replace("\n", "\\n").replace("\t", "\\t");
     }
 
-    /** Escapes as {@link #escape(String)} does, but keeps color codes if {@code keepStyles} says so. It is asked only when the text has one. */
+    /**
+     * Escapes as {@link #escape(String)} does, but keeps color codes if {@code keepStyles} returns true. The supplier
+     * is called only when the text contains a color code.
+     */
     public static String escape(String text, BooleanSupplier keepStyles) {
         StringBuilder escaped = new StringBuilder(text.length());
         for (int index = 0; index < text.length(); index++) {

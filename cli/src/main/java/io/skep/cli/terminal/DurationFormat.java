@@ -2,11 +2,11 @@ package io.skep.cli.terminal;
 
 import java.time.Duration;
 
-/** A duration as people read it: {@code 0.4s}, {@code 12s}, {@code 3m05s}, {@code 1h02m}. */
+/** Formats durations for display: {@code 0.4s}, {@code 12s}, {@code 3m05s}, {@code 1h02m}. */
 public final class DurationFormat {
     private DurationFormat() {}
 
-    /** Whole seconds while something runs. */
+    /** Formats the elapsed time of a running operation, without fractions of a second. */
     public static String soFar(Duration duration) {
         long seconds = duration.toSeconds();
         if (seconds < 60) {
@@ -17,7 +17,7 @@ public final class DurationFormat {
                 : "%dh%02dm".formatted(seconds / 3600, seconds % 3600 / 60);
     }
 
-    /** Once it is over: with tenths below ten seconds, where they tell something. */
+    /** Formats the total time of a finished operation, with tenths of a second if it is below ten seconds. */
     public static String inAll(Duration duration) {
         long tenths = (duration.toMillis() + 50) / 100;
         return tenths < 100 ? tenths / 10 + "." + tenths % 10 + "s" : soFar(duration.plusMillis(500));

@@ -12,13 +12,13 @@ public final class EscapingWriter extends PrintWriter {
 
     private final PrintWriter target;
 
-    /** Wraps a writer. {@code colored} is asked only when a color code is written. */
+    /** Wraps a writer. {@code colored} is called only when a color code is written. */
     public EscapingWriter(PrintWriter target, BooleanSupplier colored) {
         super(new Filter(target, colored), true);
         this.target = target;
     }
 
-    /** Returns the writer below the escaping, for skep's own cursor movements and for data that must stay exact. */
+    /** Returns the underlying writer, for skep's own cursor movements and for data that must not be altered. */
     public static PrintWriter unescaped(PrintWriter writer) {
         return writer instanceof EscapingWriter escaping ? escaping.target : writer;
     }

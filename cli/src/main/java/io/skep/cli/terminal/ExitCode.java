@@ -1,35 +1,38 @@
 package io.skep.cli.terminal;
 
-/** Every way a run of skep can end, as the shell sees it. The numbers are a promise to scripts: they never change. */
+/** The exit codes of skep. Scripts rely on the numbers, so they never change. */
 public enum ExitCode {
-    /** What was asked for is so. */
-    SUCCESS(0, "done, or nothing to do"),
-    /** Something could not be done, the command line and the topology included; nothing was changed. */
-    FAILED(1, "an error, and nothing was changed"),
-    /** {@code plan -detailed-exitcode} found changes; nothing went wrong. */
+    /** The command succeeded. */
+    SUCCESS(0, "success, or nothing to do"),
+    /** The command failed, which includes an invalid command line or topology. Nothing was changed. */
+    FAILED(1, "error; nothing was changed"),
+    /** {@code plan -detailed-exitcode} succeeded and found changes. */
     CHANGES(2, "plan -detailed-exitcode: there are changes"),
-    /** {@code fmt -check} found files that are not laid out; nothing was changed. */
-    UNFORMATTED(3, "fmt -check: some file is not laid out"),
-    /** Another run holds the state's lock; nothing was changed. */
+    /** {@code fmt -check} found unformatted files. Nothing was changed. */
+    UNFORMATTED(3, "fmt -check: some files are not formatted"),
+    /** Another run holds the state lock. Nothing was changed. */
     LOCKED(4, "the state is locked by another run"),
-    /** The saved plan no longer fits the world, the state or itself; nothing was changed. */
+    /** The saved plan no longer matches the infrastructure or the state, or it is inconsistent. Nothing was changed. */
     STALE_PLAN(5, "the saved plan is stale"),
-    /** Some steps failed; what was done is recorded, and a second run goes on from there. */
-    PARTIAL(6, "some of it failed; the rest is done and recorded"),
-    /** Stopped by Ctrl-C or SIGTERM; running steps were finished and recorded. */
-    INTERRUPTED(7, "interrupted; what was done is recorded"),
-    /** The run would break a promise, such as the managers' quorum, or hosts are not fit for it; nothing was changed. */
-    REFUSED(8, "refused, because it would break a promise"),
-    /** A service's update, or its rollback, was paused by the swarm because tasks failed; the rest is recorded. */
-    UPDATE_PAUSED(9, "a service's update was paused"),
-    /** A service's update failed and the swarm went back to what was before; the rest is recorded. */
+    /** Some steps failed. Completed work is saved in the state, and the next run resumes from there. */
+    PARTIAL(6, "some steps failed; completed work is saved in the state"),
+    /** Ctrl-C or SIGTERM stopped the run. Running steps were finished and saved in the state. */
+    INTERRUPTED(7, "interrupted; completed work is saved in the state"),
+    /**
+     * The run would violate a safety guarantee, such as manager quorum, or a preflight check failed. Nothing was
+     * changed.
+     */
+    REFUSED(8, "refused by a safety check"),
+    /** The swarm paused a service update or rollback because tasks failed. Other work is saved in the state. */
+    UPDATE_PAUSED(9, "a service update was paused"),
+    /** A service update failed and the swarm rolled it back. Other work is saved in the state. */
     ROLLED_BACK(10, "a service was rolled back"),
-    /** Tasks of a service find no node that may run them; the rest is recorded. */
-    NO_NODE(11, "tasks find no node"),
-    /** A job did not finish; the rest is recorded. */
+    /** No node is eligible to run a service's tasks. Other work is saved in the state. */
+    NO_NODE(11, "no suitable node for a service's tasks"),
+    /** A job did not complete. Other work is saved in the state. */
     JOB_FAILED(12, "a job failed"),
-    /** A fault of skep itself, worth a report. */
-    BUG(70, "a fault in skep itself");
+    /** An internal error in skep, which should be reported as a bug. */
+    BUG(70, "internal error in skep");
 
     private final int number;
     private final String meaning;
@@ -39,7 +42,7 @@ public enum ExitCode {
         this.meaning = meaning;
     }
 
-    /** That of an apply in which only steps failed that missed their goal in one and the same way. */
+    /** Returns the exit code of an apply in which every failed step had the same kind of failure. */
     public static ExitCode missed(String goal) {
         return switch (goal) {
             case "paused" -> UPDATE_PAUSED;
@@ -51,12 +54,12 @@ public enum ExitCode {
         };
     }
 
-    /** The number given to the operating system. */
+    /** Returns the process exit status. */
     public int number() {
         return number;
     }
 
-    /** A few words for the list in {@code skep --help}. */
+    /** Returns the short description that {@code skep --help} lists. */
     public String meaning() {
         return meaning;
     }

@@ -10,33 +10,35 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Maps, lists, strings, numbers, truth values and null as one line of JSON, in the order in which they were put in. */
+/**
+ * Serializes maps, lists, strings, numbers, booleans and null as one line of JSON. Fields keep their insertion order.
+ */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
 
     private JsonWriter() {}
 
-    /** An object that keeps its order; take {@link Fields#map} when it is full. */
+    /** Returns an empty object that keeps insertion order. {@link Fields#map} returns its fields. */
     public static Fields object() {
         return new Fields(new LinkedHashMap<>());
     }
 
-    /** An object that grows field by field. */
+    /** A mutable JSON object that is built one field at a time. */
     public record Fields(Map<String, @Nullable Object> map) {
 
-        /** One more field; its value is a Fields, Map, List, String, number, Boolean or null. */
+        /** Adds a field. The value must be a Fields, Map, List, String, number, Boolean or null. */
         public Fields with(String name, @Nullable Object value) {
             map.put(name, value);
             return this;
         }
 
-        /** One more field when there is a reason for it. */
+        /** Adds a field if the condition is true. */
         public Fields withIf(boolean reason, String name, @Nullable Object value) {
             return reason ? with(name, value) : this;
         }
     }
 
-    /** The text, without a line feed. */
+    /** Returns the value as JSON, without a trailing newline. */
     public static String text(@Nullable Object value) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -67,7 +69,7 @@ public final class JsonWriter {
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);
             case BigDecimal number -> generator.writeNumber(new BigDecimal(number.toPlainString()));
-            default -> throw new IllegalArgumentException("no JSON for " + value.getClass());
+            default -> throw new IllegalArgumentException("cannot serialize " + value.getClass() + " as JSON");
         }
     }
 }

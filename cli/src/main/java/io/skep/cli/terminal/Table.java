@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lines whose words stand below each other, with a head. */
+/** Renders rows of text in aligned columns under a header. Control characters in the rows are escaped. */
 public final class Table {
     private static final String BETWEEN = "  ";
 
@@ -19,12 +19,12 @@ public final class Table {
         return this;
     }
 
-    /** Whether there is nothing below the head. */
+    /** Returns whether the table has no rows other than the header. */
     public boolean isEmpty() {
         return rows.size() == 1;
     }
 
-    /** Each line without spaces at its end. */
+    /** Renders the table. Lines have no trailing spaces. */
     public String text() {
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {

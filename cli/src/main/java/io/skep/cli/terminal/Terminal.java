@@ -11,23 +11,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What skep writes to and is answered from.
+ * Describes the terminal capabilities of standard input and output.
  *
- * @param writes whether standard output is a terminal a person looks at, one that understands cursor movement
- * @param reads whether standard input is a terminal a person types at
- * @param paint whether to colour
+ * @param writes whether standard output is an interactive terminal that supports cursor movement
+ * @param reads whether standard input is an interactive terminal
+ * @param paint whether output is colored
  */
 public record Terminal(boolean writes, boolean reads, AnsiStyle paint) {
 
-    /** A pipe in, a pipe out: no colour, no redrawing. */
+    /** Input and output are both pipes, so there is no color and no redrawing. */
     public static final Terminal NONE = new Terminal(false, false, AnsiStyle.PLAIN);
 
-    /** The one this process was started on. */
+    /** Detects the terminal of the current process. */
     public static Terminal ours(boolean noColour) {
         return judge(System.getenv(), isTerminal(0), isTerminal(1), noColour);
     }
 
-    /** NO_COLOR and -no-color take the colours; TERM=dumb and CI also take the redrawing. */
+    /**
+     * Derives the capabilities from the environment. NO_COLOR and -no-color disable colors. TERM=dumb and CI also
+     * disable redrawing.
+     */
     static Terminal judge(Map<String, String> environment, boolean in, boolean out, boolean noColour) {
         boolean dumb = environment.getOrDefault("TERM", "dumb").equals("dumb");
         boolean watched = out && !dumb && environment.getOrDefault("CI", "").isEmpty();
@@ -36,12 +39,15 @@ public record Terminal(boolean writes, boolean reads, AnsiStyle paint) {
     }
 
 
-    /** How often that screen wants to be ticked. */
+    /** Returns how often the progress display should be updated. */
     public Duration period() {
         return writes ? Duration.ofMillis(120) : Duration.ofSeconds(1);
     }
 
-    /** {@link java.io.Console} only answers for input and output together, so Linux is asked about each. */
+    /**
+     * Checks one file descriptor through {@code /proc} if possible, because {@link java.io.Console} only reports on
+     * input and output together.
+     */
     private static boolean isTerminal(int descriptor) {
         Path descriptors = Path.of("/proc/self/fd");
         if (!Files.isDirectory(descriptors)) {

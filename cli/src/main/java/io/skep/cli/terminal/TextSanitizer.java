@@ -1,16 +1,16 @@
 package io.skep.cli.terminal;
 
-/** Makes text from elsewhere harmless: a host's output must not move our cursor or colour our screen. */
+/** Sanitizes untrusted text, so that a host's output cannot move the cursor or change the colors of the terminal. */
 public final class TextSanitizer {
     private TextSanitizer() {}
 
-    /** One line: everything after the last carriage return of the last line, without control characters. */
+    /** Returns the text after the last carriage return of the last line, without control characters. */
     public static String line(String text) {
         String last = text.strip().lines().reduce("", (_, line) -> line);
         return visible(last.substring(last.lastIndexOf('\r') + 1)).strip();
     }
 
-    /** Several lines, without other control characters. */
+    /** Returns all lines, without control characters other than newlines. */
     public static String lines(String text) {
         return text.lines()
                 .map(TextSanitizer::visible)

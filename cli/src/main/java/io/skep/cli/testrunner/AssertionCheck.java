@@ -9,7 +9,7 @@ import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.util.Optional;
 
-/** Asks whether what a run asserts is so. */
+/** Evaluates the {@code assert} blocks of a test run and adds the failures to its {@link RunEvaluation}. */
 final class AssertionCheck {
 
     private final ExpressionSession expressions;
@@ -51,18 +51,18 @@ final class AssertionCheck {
         Diagnostic unknown = Diagnostic.error(
                         "Condition is not known yet",
                         applied
-                                ? "It refers to something that this run did not make."
-                                : "It refers to something that is known only after apply, and this run only plans.",
+                                ? "The condition refers to a resource that this run did not create."
+                                : "The condition refers to a value that is known only after apply, but this run only plans.",
                         condition.range())
                 .withValues(ConditionValues.of(condition, expressions));
-        return applied ? unknown : unknown.withHint("Write command = apply, or ask for something else.");
+        return applied ? unknown : unknown.withHint("Set command = apply, or use a value that is known during the plan.");
     }
 
     private String message(Assertion assertion) {
         return value(assertion.message())
                 .map(text -> OpaqueValues.hasSecret(text)
-                        ? "Its error message is sensitive and not shown."
-                        : Conversions.toText(text).map(Value.Text::text).orElse("Its error message is not known yet."))
-                .orElse("Its error message cannot be told.");
+                        ? "The error message is sensitive and is not shown."
+                        : Conversions.toText(text).map(Value.Text::text).orElse("The error message is not known yet."))
+                .orElse("The error message could not be evaluated.");
     }
 }

@@ -6,7 +6,7 @@ import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 
-/** Several reports that are told the same. */
+/** Forwards every test event to several reporters, in order. */
 public record CompositeTestReporter(List<TestReporter> reports) implements TestReporter {
 
     public CompositeTestReporter {

@@ -14,7 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values to show with a condition: those of its references, and of both sides where it compares. */
+/**
+ * Collects the values to show with a failed condition: those of its references and of the operands of its comparisons.
+ */
 final class ConditionValues {
 
     private static final int LONGEST = 60;

@@ -14,7 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a person how tests go. Errors go to the error stream. */
+/** Reports test progress and results as text. Errors go to standard error. */
 public final class HumanTestReporter implements TestReporter {
 
     private final PrintWriter out;
@@ -22,7 +22,7 @@ public final class HumanTestReporter implements TestReporter {
     private final AnsiStyle paint;
     private final boolean verbose;
 
-    /** @param verbose whether to show the plan of each run, or the state that it leaves */
+    /** @param verbose whether to show the plan of each run, or the state after it */
     public HumanTestReporter(PrintWriter out, PrintWriter err, AnsiStyle paint, boolean verbose) {
         this.out = out;
         this.err = err;
@@ -67,7 +67,7 @@ public final class HumanTestReporter implements TestReporter {
     public void left(TestFile file, List<Diagnostic> problems, List<Address> left) {
         problems.forEach(each -> say(each, Sources.NONE));
         if (!left.isEmpty()) {
-            err.println("Not destroyed after " + file.name() + ":");
+            err.println("These resources were not destroyed after " + file.name() + ":");
             left.forEach(each -> err.println("  - " + each));
             err.flush();
         }

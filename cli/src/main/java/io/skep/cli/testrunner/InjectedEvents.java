@@ -16,16 +16,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** A block {@code world} of a run: what happens to its hosts, without skep's doing, before it plans. */
+/**
+ * Applies the {@code world} block of a test run: events that happen to the simulated hosts outside of skep before the
+ * run plans.
+ */
 final class InjectedEvents {
 
     private static final Attribute FAULTS =
             new SimulatedDriver().settings().attribute("faults").orElseThrow();
 
     private static final Schema SCHEMA = Schema.of(
-            hosts("vanish", "Hosts that somebody destroys."),
-            hosts("reboot", "Hosts that start again: away for half a minute."),
-            hosts("cut", "Hosts that are not reached until the run ends."),
+            hosts("vanish", "Hosts to destroy outside of skep."),
+            hosts("reboot", "Hosts to reboot. Each is unreachable for 30 seconds."),
+            hosts("cut", "Hosts that are unreachable until the run ends."),
             hosts("fill_disk", "Hosts whose disk is full until the run ends."),
             Attribute.optional("pass", new Type.Duration(), "How far to advance the simulated clock."),
             FAULTS);
@@ -42,7 +45,7 @@ final class InjectedEvents {
         return Attribute.optional(name, new Type.ListOf(new Type.Reference("host"), true), meaning);
     }
 
-    /** Lets it happen; nothing does where something is wrong with it. */
+    /** Injects the events. Injects none if the block has errors. */
     void happen(TestSandbox world, ExpressionSession expressions) throws InterruptedException {
         Entries asked = SchemaDecoder.decode(
                         block.body(),
@@ -60,16 +63,13 @@ final class InjectedEvents {
         Entries faults = Values.entriesOf(asked, "faults");
         new SimulatedDriver()
                 .problems(Entries.NONE.with("faults", faults))
-                .forEach(each -> problems.error("Wrong faults", each, place("faults")));
+                .forEach(each -> problems.error("Invalid faults", each, place("faults")));
         for (String happening : Set.of("vanish", "reboot", "cut", "fill_disk")) {
             Values.textsOf(asked, happening).stream()
                     .filter(host -> world.hostNamed(host).isEmpty())
                     .forEach(host -> problems.error(
                             "No such host",
-                            "There is no host " + host + " in the simulated world before this run. "
-                                    + (world.hosts().isEmpty()
-                                            ? "There is none at all."
-                                            : "There are: " + String.join(", ", world.hosts()) + "."),
+                            "Host " + host + " does not exist in the simulation before this run. " + (world.hosts().isEmpty() ? "No hosts exist yet." : "Existing hosts: " + String.join(", ", world.hosts()) + "."),
                             place(happening)));
         }
         if (!problems.hasErrors()) {

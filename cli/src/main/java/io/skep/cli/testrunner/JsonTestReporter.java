@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells a program how tests go: JSON lines with the types and keys of {@code terraform test -json}. */
+/** Reports test progress and results as JSON lines, with the message types and keys of {@code terraform test -json}. */
 public final class JsonTestReporter implements TestReporter {
 
     private static final PlanJson JSON = new PlanJson(SkepVersion.NUMBER);
@@ -19,7 +19,7 @@ public final class JsonTestReporter implements TestReporter {
     private final JsonProgress lines;
     private final boolean verbose;
 
-    /** @param verbose whether to tell the plan of each run, or the state that it leaves */
+    /** @param verbose whether to include the plan of each run, or the state after it */
     public JsonTestReporter(JsonProgress lines, boolean verbose) {
         this.lines = lines;
         this.verbose = verbose;
@@ -66,7 +66,7 @@ public final class JsonTestReporter implements TestReporter {
                     played.plan()
                             .map(plan -> JSON.planDocument(plan, Optional.empty()))
                             .orElseThrow());
-            lines.line("Plan of " + played.run().name(), "test_plan", where);
+            lines.line("Plan for " + played.run().name(), "test_plan", where);
         }
         played.said()
                 .forEach(each -> lines.diagnostic(
@@ -87,7 +87,7 @@ public final class JsonTestReporter implements TestReporter {
                 .map(each -> JsonWriter.object().with("instance", each.toString()))
                 .toList();
         lines.line(
-                "Not destroyed after " + file.name() + ": " + left.size(),
+                "Resources not destroyed after " + file.name() + ": " + left.size(),
                 "test_cleanup",
                 where(file).with("test_cleanup", JsonWriter.object().with("failed_resources", failed)));
     }

@@ -20,8 +20,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Writes a file in JUnit's XML, which build servers show: a suite for each test file, a case for each run. Written when
- * all is over; there is none where nothing could be played.
+ * Writes a JUnit XML report for CI servers, with one suite for each test file and one case for each run. The report is
+ * written after the last test. No report is written if the tests could not be started.
  */
 public final class JunitTestReporter implements TestReporter {
 
@@ -29,7 +29,7 @@ public final class JunitTestReporter implements TestReporter {
     private final Map<String, List<TestRunResult>> suites = new TreeMap<>();
     private final Map<String, String> leftovers = new TreeMap<>();
 
-    /** @param target the file that is written; one that is there is replaced */
+    /** @param target the report file, which is overwritten if it exists */
     public JunitTestReporter(Path target) {
         this.target = target;
     }
@@ -137,7 +137,7 @@ public final class JunitTestReporter implements TestReporter {
                 cases.stream().filter(each -> each.verdict() == verdict).count());
     }
 
-    /** XML has no control characters. */
+    /** Replaces the control characters that XML does not allow. */
     private static String clean(String text) {
         return text.replaceAll("[\\x00-\\x08\\x0b\\x0c\\x0e-\\x1f]", "\ufffd");
     }

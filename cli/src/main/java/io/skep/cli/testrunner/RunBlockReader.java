@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads one block {@code run}. Words such as {@code plan} and addresses such as {@code host.web} are taken as written. */
+/**
+ * Parses one {@code run} block. Keywords such as {@code plan} and addresses such as {@code host.web} are read literally
+ * and are not evaluated.
+ */
 final class RunBlockReader {
 
     private static final TreeMap<String, PlanOptions.Mode> MODES = new TreeMap<>();
@@ -94,7 +97,7 @@ final class RunBlockReader {
         if (condition.isEmpty() || message.isEmpty()) {
             problems.error(
                     "Missing attribute",
-                    "A block \"assert\" needs \"condition\" and \"error_message\".",
+                    "An \"assert\" block requires \"condition\" and \"error_message\".",
                     written.header());
             return Optional.empty();
         }
@@ -102,7 +105,7 @@ final class RunBlockReader {
                 new Assertion(condition.get().expression(), message.get().expression()));
     }
 
-    /** One of a few words, written bare or in quotes. */
+    /** Reads an attribute whose value must be one of the allowed keywords, with or without quotes. */
     private String word(Body body, String name, List<String> allowed, String otherwise) {
         Optional<AttributeSyntax> attribute = body.attribute(name);
         String word = attribute.map(each -> text(each.expression())).orElse(otherwise);
@@ -140,13 +143,13 @@ final class RunBlockReader {
         };
     }
 
-    /** The only block of a type; a second one is reported. */
+    /** Returns the first block of a type, and reports any further ones as duplicates. */
     static Optional<Block> only(Body body, String type, Diagnostics problems) {
         List<Block> all = body.blocks(type);
         all.stream()
                 .skip(1)
                 .forEach(each ->
-                        problems.error("Duplicate block", "There is a block \"" + type + "\" already.", each.header()));
+                        problems.error("Duplicate block", "Only one \"" + type + "\" block is allowed.", each.header()));
         return all.stream().findFirst();
     }
 
@@ -154,7 +157,7 @@ final class RunBlockReader {
         block.body()
                 .blocks()
                 .forEach(each -> problems.error(
-                        "Unexpected block", "A block \"variables\" holds attributes only.", each.header()));
+                        "Unexpected block", "A \"variables\" block can only contain attributes.", each.header()));
         return block.body().attributes();
     }
 }

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gathers what happens in a run, and holds it against what the run expects to fail. */
+/**
+ * Collects the diagnostics of a test run, matches failures against {@code expect_failures}, and determines the status
+ * of the run.
+ */
 final class RunEvaluation {
 
     private final List<Expectation> expectations;
@@ -23,7 +26,7 @@ final class RunEvaluation {
     private final List<Diagnostic> said = new ArrayList<>();
     private TestStatus verdict = TestStatus.PASS;
 
-    /** @param types of blocks, which say which kinds of resources one address stands for */
+    /** @param types the block types, which define the kinds of resources that one address covers */
     RunEvaluation(List<Expectation> expectations, Collection<BlockType> types) {
         this.expectations = expectations;
         this.types = types;
@@ -37,17 +40,17 @@ final class RunEvaluation {
         return said;
     }
 
-    /** Whether it was played so far as it should be. */
+    /** Returns whether the run can continue, which is true until an error occurs. */
     boolean goesOn() {
         return verdict != TestStatus.ERROR;
     }
 
-    /** What was expected and has failed, as it is written. */
+    /** Returns the expected failures that have occurred, as written in the test and separated by commas. */
     String met() {
         return met.stream().map(Expectation::text).collect(Collectors.joining(", "));
     }
 
-    /** Something that goes with no name; an error ends the run. */
+    /** Adds a diagnostic that no expectation covers. An error ends the run. */
     void say(Diagnostic diagnostic) {
         said.add(diagnostic);
         if (diagnostic.severity() == Severity.ERROR) {
@@ -55,7 +58,7 @@ final class RunEvaluation {
         }
     }
 
-    /** Something that is not as the test says; the run goes on. */
+    /** Adds a test failure. The run continues. */
     void fail(Diagnostic diagnostic) {
         said.add(new Diagnostic(
                 Severity.ERROR,
@@ -67,12 +70,18 @@ final class RunEvaluation {
         verdict = verdict.and(TestStatus.FAIL);
     }
 
-    /** Whether the failure of something named, such as {@code check.odd}, is expected; it then counts as having happened. */
+    /**
+     * Returns whether the named object, such as {@code check.odd}, is expected to fail. If so, marks the expectation as
+     * met.
+     */
     boolean expected(String name) {
         return meet(expectations.stream().filter(each -> each.text().equals(name)));
     }
 
-    /** The same for a resource, which may be named by its block, or as the host that it is a part of. */
+    /**
+     * Returns whether the resource is expected to fail. If so, marks the expectation as met. An expectation may name
+     * the resource, its block, or the host that it belongs to.
+     */
     boolean expected(Address failed) {
         return meet(expectations.stream().filter(each -> stands(each, failed)));
     }
@@ -83,7 +92,7 @@ final class RunEvaluation {
         return !all.isEmpty();
     }
 
-    /** Whether an expectation names a resource. */
+    /** Returns whether an expectation refers to the resource. */
     boolean stands(Expectation expectation, Address resource) {
         return address(expectation)
                 .filter(named -> kinds(named.kind())
@@ -102,17 +111,17 @@ final class RunEvaluation {
         try {
             return Optional.of(Address.parse(expectation.text()));
         } catch (IllegalArgumentException _) {
-            return Optional.empty(); // said where names are checked
+            return Optional.empty(); // TestReferenceValidator reports invalid names.
         }
     }
 
-    /** What was expected to fail and did not fails the run. */
+    /** Fails the run for each expected failure that did not occur. */
     void close() {
         expectations.stream()
                 .filter(each -> !met.contains(each))
                 .forEach(each -> fail(Diagnostic.error(
-                        "Expected failure did not happen",
-                        each.text() + " was expected to fail in this run, and nothing says that it did.",
+                        "Missing expected failure",
+                        each.text() + " was expected to fail in this run, but it did not report an error.",
                         each.place())));
     }
 }

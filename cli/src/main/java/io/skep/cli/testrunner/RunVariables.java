@@ -17,19 +17,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The values that a test file gives to variables: those of the file, then those of a run, which count more. */
+/** Evaluates the variable values that a test file sets. Values in a run override those at file level. */
 final class RunVariables {
 
     private final Evaluator evaluator;
     private final Diagnostics problems;
 
-    /** @param folder the topology's, for functions that read files */
+    /** @param folder the topology directory, for functions that read files */
     RunVariables(Path folder, Diagnostics problems) {
         this.evaluator = new Evaluator(Functions.in(folder));
         this.problems = problems;
     }
 
-    /** All of them, the one that counts most last; {@code earlier} are the outputs of earlier runs, by their names. */
+    /**
+     * Returns the values for a run, in order of increasing precedence.
+     *
+     * @param earlier the outputs of earlier runs, by run name
+     */
     List<VariableInput> of(TestFile file, TestRun run, Entries earlier) {
         List<VariableInput> given = new ArrayList<>();
         TreeMap<String, Value> known = new TreeMap<>();
@@ -55,11 +59,9 @@ final class RunVariables {
         if (value.filter(OpaqueValues::hasLater).isPresent()) {
             problems.add(Diagnostic.error(
                             "Value is not known yet",
-                            "\"" + attribute.name()
-                                    + "\" refers to an output that is known only after apply, and the run only"
-                                    + " planned.",
+                            "\"" + attribute.name() + "\" refers to an output that is known only after apply, " + "but the run that produces it only planned.",
                             attribute.expression().range())
-                    .withHint("Let that run apply."));
+                    .withHint("Set command = apply in that run."));
             return Optional.empty();
         }
         return value;

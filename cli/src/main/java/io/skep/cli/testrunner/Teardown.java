@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Destroys what the runs of a file have made, as {@code skep destroy} would, in a world where nothing goes wrong any more. */
+/**
+ * Destroys the resources that the runs of a test file created, as {@code skep destroy} would. No faults are injected
+ * during teardown.
+ */
 final class Teardown {
 
     private final TestSandbox world;
@@ -30,7 +33,11 @@ final class Teardown {
         this.world = world;
     }
 
-    /** What went wrong; {@code last} is the topology as it was last read. */
+    /**
+     * Destroys all resources and returns the problems that occurred.
+     *
+     * @param last the most recently loaded topology
+     */
     List<Diagnostic> destroy(LoadedTopology last) throws InterruptedException {
         if (last.topology().isEmpty()) {
             return List.of();
@@ -55,13 +62,13 @@ final class Teardown {
         return problems;
     }
 
-    /** What is still recorded. */
+    /** Returns the addresses that are still in the state. */
     List<Address> left() {
         return world.state().map(State::resources).map(TreeMap::new).orElseGet(TreeMap::new).keySet().stream()
                 .toList();
     }
 
-    /** {@code prevent_destroy} guards what is real. */
+    /** Disables {@code prevent_destroy}, which is meant to protect real resources and not simulated ones. */
     private static Topology unguarded(Topology topology) {
         Directives directions = topology.directions();
         TreeMap<Address, Lifecycle> lifecycles = new TreeMap<>(directions.lifecycles());

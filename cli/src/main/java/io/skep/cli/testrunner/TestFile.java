@@ -5,11 +5,11 @@ import io.skep.plans.hcl.syntax.Document;
 import java.util.List;
 
 /**
- * A test file as it was read.
+ * A parsed test file.
  *
- * @param document its text; named as people type it, seen from the topology's folder
- * @param variables values for the topology's variables in every run
- * @param runs in the order in which they are played
+ * @param document the parsed source, named by its path relative to the topology directory
+ * @param variables the variable values that apply to every run
+ * @param runs the runs, in execution order
  */
 public record TestFile(Document document, List<AttributeSyntax> variables, List<TestRun> runs) {
 
@@ -18,7 +18,7 @@ public record TestFile(Document document, List<AttributeSyntax> variables, List<
         runs = List.copyOf(runs);
     }
 
-    /** {@code tests/repair.skeptest.hcl}. */
+    /** Returns the path relative to the topology directory, such as {@code tests/repair.skeptest.hcl}. */
     public String name() {
         return document.source().name();
     }

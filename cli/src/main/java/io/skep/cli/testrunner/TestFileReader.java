@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads test files: their blocks and names, not yet the values of their expressions. */
+/** Parses the structure of test files. Expressions are not evaluated until the tests run. */
 final class TestFileReader {
 
     private static final BlockShape PLAIN = BlockShape.labels(0);
@@ -32,12 +32,12 @@ final class TestFileReader {
 
     private final Diagnostics problems;
 
-    /** @param problems where everything that is wrong is added */
+    /** @param problems collects all errors that are found */
     TestFileReader(Diagnostics problems) {
         this.problems = problems;
     }
 
-    /** The file; as complete as its errors allow, and empty where nothing of it could be read. */
+    /** Parses as much of a file as its errors allow. Returns empty if none of it could be parsed. */
     Optional<TestFile> read(SourceFile source) {
         return new DocumentReader(SHAPES, problems).read(source).map(this::file);
     }
@@ -55,7 +55,7 @@ final class TestFileReader {
                         .toList());
     }
 
-    /** The attributes of the only block {@code variables} of a body. */
+    /** Returns the attributes of the body's single {@code variables} block. */
     private List<AttributeSyntax> variables(Body body) {
         return RunBlockReader.only(body, "variables", problems)
                 .map(block -> RunBlockReader.attributesOf(block, problems))
@@ -66,7 +66,7 @@ final class TestFileReader {
         if (run.labels().size() == 1) {
             return true;
         }
-        problems.error("A run without a name", "A run has one name: run \"all_there\" { ... }.", run.header());
+        problems.error("Missing run name", "A run block requires exactly one label, for example: run \"creates_hosts\" { ... }.", run.header());
         return false;
     }
 
@@ -76,8 +76,8 @@ final class TestFileReader {
             Block old = known.putIfAbsent(run.labels().getFirst().text(), run);
             if (old != null) {
                 problems.add(Diagnostic.error(
-                        "Two runs of one name",
-                        "There is a " + run.title() + " already, at " + old.header() + ".",
+                        "Duplicate run name",
+                        run.title() + " is already declared at " + old.header() + ".",
                         run.header()));
             }
         }

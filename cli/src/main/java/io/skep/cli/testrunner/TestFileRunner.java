@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Plays the runs of one file in one world, and then takes down what they made. */
+/** Executes the runs of one test file in a shared sandbox, and then destroys the resources that they created. */
 final class TestFileRunner {
 
     private final SkepCommand skep;
@@ -37,7 +37,7 @@ final class TestFileRunner {
 
     void play() throws InterruptedException {
         for (TestRun run : file.runs()) {
-            // What comes after a run that could not be played to its end would fail for that reason only.
+            // Skip the runs after an error, because they would fail as a consequence of it.
             TestRunResult played = totals.verdict() == TestStatus.ERROR ? TestRunResult.skipped(run) : played(run);
             totals = totals.with(played.verdict());
             report.end(file, played);

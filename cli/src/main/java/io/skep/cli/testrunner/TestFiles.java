@@ -22,15 +22,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The test files of a topology: {@code *.skeptest.hcl}, {@code .json} or {@code .yaml} in its folder and in its folder of
- * tests.
+ * The test files of a topology: {@code *.skeptest.hcl}, {@code .json} or {@code .yaml} files in the topology directory
+ * and in its test directory.
  *
- * @param files in the order of their names
- * @param problems what is wrong with how they are written
+ * @param files the files, sorted by name
+ * @param problems the errors found while parsing them
  */
 public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
-    /** The folder of tests where no other is named. */
+    /** The default test directory. */
     public static final String FOLDER = "tests";
 
     private static final Pattern NAME = Pattern.compile(".*\\.skeptest\\.(hcl|json|ya?ml)");
@@ -40,11 +40,11 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
     }
 
     /**
-     * Reads them.
+     * Finds and parses the test files.
      *
-     * @param folder the topology's
-     * @param tests the folder of tests, seen from there; it need not exist
-     * @param wanted only these, seen from the topology's folder; all where none is named
+     * @param folder the topology directory
+     * @param tests the test directory, relative to the topology directory; it need not exist
+     * @param wanted the files to read, relative to the topology directory, or empty for all files
      */
     public static TestFiles read(Path folder, Path tests, Collection<String> wanted) {
         Diagnostics problems = new Diagnostics();
@@ -56,7 +56,9 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return new TestFiles(files, problems);
     }
 
-    /** What is wrong with them: how they are written, and names that the topology does not have where it could be read. */
+    /**
+     * Returns the parse errors and, if the topology could be loaded, an error for each name that it does not declare.
+     */
     public List<Diagnostic> allProblems(LoadedTopology project) {
         List<Diagnostic> all = new ArrayList<>(problems.list());
         project.topology().ifPresent(topology -> {
@@ -66,7 +68,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return all;
     }
 
-    /** For showing the lines that problems are about. */
+    /** Returns the sources from which diagnostics quote lines. */
     public Sources sources() {
         return new Documents(files.stream().map(TestFile::document).toList());
     }
@@ -81,7 +83,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
                                     && !DirectoryFiles.isMetadata(file))
                             .forEach(file -> found.put(folder.relativize(file).toString(), file));
                 } catch (IOException failed) {
-                    throw new UncheckedIOException("cannot read the folder " + each, failed);
+                    throw new UncheckedIOException("cannot read directory " + each, failed);
                 }
             }
         }
@@ -97,10 +99,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
             String name = Path.of(each).normalize().toString();
             Path file = found.get(name);
             if (file == null) {
-                throw new UserError("There is no test file " + each + ". "
-                        + (found.isEmpty()
-                                ? "There is none at all."
-                                : "There are: " + String.join(", ", found.keySet()) + "."));
+                throw new UserError("Test file " + each + " was not found. " + (found.isEmpty() ? "The topology has no test files." : "Available test files: " + String.join(", ", found.keySet()) + "."));
             }
             chosen.put(name, file);
         }
@@ -111,7 +110,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         try {
             return UserFiles.text(file);
         } catch (UserFiles.NotText notText) {
-            throw new UserError("The file " + name + " is no UTF-8 text: " + notText.getMessage() + ".", notText);
+            throw new UserError("File " + name + " is not valid UTF-8: " + notText.getMessage() + ".", notText);
         } catch (IOException failed) {
             throw new UserError("Cannot read " + name + ": " + UserFiles.reason(failed) + ".", failed);
         }

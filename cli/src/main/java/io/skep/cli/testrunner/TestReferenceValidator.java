@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks that the names in tests are names of the topology. */
+/** Checks that the names used in test files are declared in the topology. */
 final class TestReferenceValidator {
 
     private static final Set<String> WITHOUT_INSTANCES = Set.of("var", "check", "policy");
@@ -29,7 +29,10 @@ final class TestReferenceValidator {
         this.topology = topology;
     }
 
-    /** What is wrong with the names of a file, as far as no run can make it right with other variables. */
+    /**
+     * Returns an error for each undeclared name in a file. Resource addresses are not checked here, because they can
+     * depend on the variables of a run.
+     */
     List<Diagnostic> wrongIn(TestFile file) {
         List<Diagnostic> wrong = new ArrayList<>();
         Collection<String> variables = variables();
@@ -45,7 +48,7 @@ final class TestReferenceValidator {
         return wrong;
     }
 
-    /** Says of what a run expects to fail whether it is nothing that the topology has. */
+    /** Reports each entry of {@code expect_failures} that the topology does not declare. */
     void check(Collection<Expectation> expectations, RunEvaluation judgement) {
         SortedSet<String> known = known();
         for (Expectation each : expectations) {
@@ -79,8 +82,7 @@ final class TestReferenceValidator {
                 .forEach(address -> names.add(address.block().toString()));
         return hinted(
                 "Unknown name in expect_failures",
-                "The topology has no " + expectation.text()
-                        + ". What can be expected to fail is a variable, a check, a policy or a resource.",
+                "The topology does not declare " + expectation.text() + ". expect_failures can only list variables, checks, policies and resources.",
                 expectation.place(),
                 expectation.text(),
                 names);

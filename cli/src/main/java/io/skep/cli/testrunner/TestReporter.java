@@ -6,33 +6,33 @@ import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 
-/** Is told how tests go, while they go: for a person, or for a program. */
+/** Receives test events as they occur and reports them to the user or to another program. */
 public interface TestReporter {
 
-    /** What will be played. */
+    /** Reports the files that are about to run. */
     void begin(Collection<TestFile> files);
 
-    /** What is wrong with the files themselves; nothing is played then. */
+    /** Reports errors in the test files themselves. No tests run in that case. */
     void unreadable(Collection<Diagnostic> problems, Sources sources);
 
-    /** A file begins. */
+    /** Reports that a file has started. */
     void begin(TestFile file);
 
-    /** A run begins. */
+    /** Reports that a run has started. */
     void begin(TestFile file, TestRun run);
 
-    /** A run has ended, or was skipped. */
+    /** Reports that a run has finished or was skipped. */
     void end(TestFile file, TestRunResult played);
 
-    /** What the runs of a file made is destroyed from now on. */
+    /** Reports that teardown of a file's resources has started. */
     void tearDown(TestFile file);
 
-    /** It could not all be destroyed. */
+    /** Reports that teardown failed or left resources behind. */
     void left(TestFile file, List<Diagnostic> problems, List<Address> left);
 
-    /** A file has ended. */
+    /** Reports that a file has finished. */
     void end(TestFile file, TestStatus verdict);
 
-    /** All is over. */
+    /** Reports that all files have finished. */
     void end(TestTotals totals);
 }

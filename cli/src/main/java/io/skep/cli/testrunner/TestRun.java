@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A block {@code run}: one plan or apply, and what is to be so after it.
+ * A {@code run} block: one plan or apply, and the assertions about its result.
  *
- * @param place where it begins
- * @param applies whether it applies what it planned
- * @param variables values that count in this run only, over those of the file
- * @param options what is asked of the plan
- * @param world what happens to the hosts before it, in a block {@code world}
- * @param asserts in the order written
- * @param expectations what is to fail
+ * @param place the source range of the block header
+ * @param applies whether the run applies its plan
+ * @param variables values for this run only, which override those of the file
+ * @param options the plan options
+ * @param world the {@code world} block, with events that happen to the hosts before the run
+ * @param asserts the assertions, in source order
+ * @param expectations the expected failures
  */
 public record TestRun(
         String name,
@@ -29,10 +29,12 @@ public record TestRun(
         List<Assertion> asserts,
         List<Expectation> expectations) {
 
-    /** A block {@code assert}: a condition that must be true, and what to say where it is not. */
+    /** An {@code assert} block: a condition that must be true, and the error message to show if it is not. */
     public record Assertion(Expression condition, Expression message) {}
 
-    /** Something in {@code expect_failures}, as it is written: {@code var.size}, {@code check.odd}, {@code host.web}. */
+    /**
+     * An entry of {@code expect_failures} as written, such as {@code var.size}, {@code check.odd} or {@code host.web}.
+     */
     public record Expectation(String text, SourceRange place) {}
 
     public TestRun {

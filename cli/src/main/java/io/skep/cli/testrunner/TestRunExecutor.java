@@ -37,7 +37,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Plays one run: read the topology, let the world happen, plan, apply, ask. */
+/**
+ * Executes one test run: loads the topology, injects the events of the {@code world} block, plans, applies, and
+ * evaluates the assertions.
+ */
 final class TestRunExecutor {
 
     private final SkepCommand skep;
@@ -49,7 +52,7 @@ final class TestRunExecutor {
     private Optional<Topology> topology = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
 
-    /** @param earlier the outputs of earlier runs, by their names */
+    /** @param earlier the outputs of earlier runs, by run name */
     TestRunExecutor(SkepCommand skep, TestSandbox world, TestRun run, Entries earlier) {
         this.skep = skep;
         this.world = world;
@@ -58,12 +61,16 @@ final class TestRunExecutor {
         this.judgement = new RunEvaluation(run.expectations(), world.rooms().blocks());
     }
 
-    /** What it is to be taken down with: empty where it never came to a topology. */
+    /** Returns the topology to use for teardown, or empty if the run ended before loading it. */
     Optional<LoadedTopology> project() {
         return project;
     }
 
-    /** Plays it with these values for variables, the one that counts most last. */
+    /**
+     * Executes the run.
+     *
+     * @param typed variable values from the command line, in order of increasing precedence
+     */
     TestRunResult play(TestFile file, List<VariableInput> typed) throws InterruptedException {
         Diagnostics problems = new Diagnostics();
         List<VariableInput> given = new ArrayList<>(typed);
@@ -75,7 +82,7 @@ final class TestRunExecutor {
             try {
                 moment = moment(given);
             } catch (UserError | StalePlanException failed) {
-                judgement.say(Diagnostic.error("Run cannot go on", String.valueOf(failed.getMessage()), run.place()));
+                judgement.say(Diagnostic.error("Run aborted", String.valueOf(failed.getMessage()), run.place()));
             }
         }
         if (judgement.goesOn()) {
@@ -94,7 +101,7 @@ final class TestRunExecutor {
                 moment.map(TestSnapshot::outputs).orElseGet(TreeMap::new));
     }
 
-    /** What is known when it is over; empty where it did not get so far. */
+    /** Performs the phases of the run and returns the values known at its end, or empty if it ended early. */
     private Optional<TestSnapshot> moment(List<VariableInput> given) throws InterruptedException {
         LoadedTopology read = LoadedTopology.read(skep, world.rooms(), given);
         project = Optional.of(read);
@@ -102,7 +109,7 @@ final class TestRunExecutor {
         topology = read.topology().map(new TestTopology(world.folder())::ready);
         Optional<ExpressionSession> expressions = read.reader().expressions();
         if (topology.isEmpty() || expressions.isEmpty() || !judgement.goesOn()) {
-            stopped("its variables");
+            stopped("variable validation");
             return Optional.empty();
         }
         new TestReferenceValidator(read, topology.get()).check(run.expectations(), judgement);
@@ -113,7 +120,7 @@ final class TestRunExecutor {
         OperationContext setting = world.setting(read.resolving());
         plan = plan(setting, topology.get(), read);
         if (plan.isEmpty()) {
-            stopped("its plan");
+            stopped("planning");
             return Optional.empty();
         }
         if (run.applies()) {
@@ -135,19 +142,19 @@ final class TestRunExecutor {
             }
         }
         if (!met) {
-            // Else they may well come from the value that was refused as expected.
+            // After an expected validation failure, the other problems are probably caused by the rejected value.
             others.forEach(judgement::say);
         }
     }
 
-    /** What failed as expected may have kept a run from doing what it should. */
+    /** Fails an apply run if an expected failure stopped it before it could apply. */
     private void stopped(String where) {
         if (run.applies() && judgement.goesOn()) {
             judgement.fail(Diagnostic.error(
                             "Expected failure before apply",
-                            judgement.met() + " failed as expected, but in " + where + ", so nothing was applied.",
+                            judgement.met() + " failed as expected during " + where + ", so nothing was applied.",
                             run.place())
-                    .withHint("Write command = plan in this run."));
+                    .withHint("Set command = plan in this run."));
         }
     }
 
@@ -172,7 +179,7 @@ final class TestRunExecutor {
                     .filter(each -> each.getValue().contains(problem))
                     .map(Map.Entry::getKey)
                     .findFirst();
-            // Checks are asked once more when all is over, with what is known then.
+            // Checks are evaluated again at the end of the run, when more values are known.
             if (refused.filter(judgement::expected).isEmpty() && !checks.contains(problem)) {
                 judgement.say(problem);
             }

@@ -11,14 +11,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What became of a run.
+ * The result of one test run.
  *
- * @param said errors and warnings
- * @param sources the files they are about
- * @param plan empty where it came to none
- * @param known the outputs before it
- * @param state what is recorded after it, where it applied
- * @param outputs as far as they are known, for later runs to refer to
+ * @param said the errors and warnings
+ * @param sources the files that the diagnostics refer to
+ * @param plan the plan, or empty if the run did not produce one
+ * @param known the outputs before the run
+ * @param state the state after the run, if it applied
+ * @param outputs the outputs that are known, for later runs to refer to
  */
 public record TestRunResult(
         TestRun run,
@@ -34,7 +34,7 @@ public record TestRunResult(
         said = List.copyOf(said);
     }
 
-    /** A run that was not played. */
+    /** Returns the result of a skipped run. */
     static TestRunResult skipped(TestRun run) {
         return new TestRunResult(
                 run,

@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The world that the runs of one test file act on, and the state they share: empty at first, gone when it is closed. Its
- * time passes only where somebody waits, and one act goes on at a time, so that the same runs always come to the same.
+ * The simulated hosts and the state that the runs of one test file share. A sandbox starts empty and is deleted when it
+ * is closed.
+ *
+ * <p>Runs are deterministic: simulated time advances only during waits, and only one operation executes at a time.
  */
 final class TestSandbox implements AutoCloseable {
 
@@ -39,25 +41,25 @@ final class TestSandbox implements AutoCloseable {
     private final Components rooms;
     private final StateStore store;
 
-    /** @param name of the test file: the same name gives the same world */
+    /** @param name the name of the test file; the same name always produces the same simulation */
     TestSandbox(String name, Components real) {
         this.name = name;
         try {
             this.folder = Files.createTempDirectory("skep-test");
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot make a folder for the simulated world", failed);
+            throw new UncheckedIOException("cannot create a temporary directory for the simulation", failed);
         }
         this.world = SimulatedFleet.inMemory(ownFolder(), pace, faults);
         this.rooms = real.simulating(world);
         this.store = new LocalStateStore(ownFolder(), rooms.types(), pace);
     }
 
-    /** The rooms whose hosts are all in this world. */
+    /** Returns components that create all hosts in this sandbox. */
     Components rooms() {
         return rooms;
     }
 
-    /** Where a topology's own files would be: image archives. */
+    /** Returns the directory that replaces the topology directory for files such as image archives. */
     Path folder() {
         return folder;
     }
@@ -85,17 +87,17 @@ final class TestSandbox implements AutoCloseable {
                 Duration.ZERO);
     }
 
-    /** What is recorded by now. */
+    /** Returns the current state. */
     Optional<State> state() {
         return store.load();
     }
 
-    /** The names of the hosts there are, in the order in which they were made. */
+    /** Returns the names of the existing hosts, in creation order. */
     List<String> hosts() {
         return world.names();
     }
 
-    /** The name of a host that is given by its name or by its address without the kind: {@code worker[0]}. */
+    /** Returns the name of a host, given either its name or its address without the kind, such as {@code worker[0]}. */
     Optional<String> hostNamed(String host) {
         if (world.has(host)) {
             return Optional.of(host);
@@ -111,12 +113,12 @@ final class TestSandbox implements AutoCloseable {
         world.reboot(hostNamed(host).orElseThrow(), REBOOT);
     }
 
-    /** Until {@link #mend}. */
+    /** Makes a host unreachable until {@link #mend} is called. */
     void cut(String host) {
         world.cut(hostNamed(host).orElseThrow(), VERY_LONG);
     }
 
-    /** Until {@link #mend}. */
+    /** Fills a host's disk until {@link #mend} is called. */
     void fillDisk(String host) {
         world.fillDisk(hostNamed(host).orElseThrow(), true);
     }
@@ -125,12 +127,12 @@ final class TestSandbox implements AutoCloseable {
         pace.pause(time);
     }
 
-    /** From now on faults strike, until {@link #mend}. */
+    /** Injects faults at the given rates until {@link #mend} is called. */
     void strike(String rates) {
         faults.begin(rates, world);
     }
 
-    /** All that is left of what happened is mended. */
+    /** Stops fault injection and undoes the remaining effects of injected events. */
     void mend() {
         faults.end();
         world.mend();
@@ -142,7 +144,7 @@ final class TestSandbox implements AutoCloseable {
         try {
             LocalDirectory.remove(folder);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot remove the folder " + folder, failed);
+            throw new UncheckedIOException("cannot remove directory " + folder, failed);
         }
     }
 }

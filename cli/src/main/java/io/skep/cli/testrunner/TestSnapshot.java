@@ -23,7 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What is known of a topology at one moment of a test: before its plan, when it is planned, or when it is applied. */
+/**
+ * The values of a topology that are known at one point in a test run: before the plan, after the plan, or after the
+ * apply.
+ */
 final class TestSnapshot {
 
     private final Topology topology;
@@ -34,12 +37,15 @@ final class TestSnapshot {
         this.resolution = resolution;
     }
 
-    /** When all that is recorded is so. */
+    /** Returns a snapshot in which all resource outputs come from the state. */
     static TestSnapshot recorded(Topology topology, ValueResolver resolving, Optional<State> state) {
         return new TestSnapshot(topology, new DeferredValues(resolving, outputs(state)));
     }
 
-    /** When this plan is made: what it makes, and makes anew, is not known yet. */
+    /**
+     * Returns a snapshot after planning, in which the outputs of resources that will be created or replaced are
+     * unknown.
+     */
     static TestSnapshot planned(Topology topology, ValueResolver resolving, Optional<State> state, Plan plan) {
         TreeMap<Address, Change> changes = new TreeMap<>();
         plan.changes().forEach(change -> changes.put(change.address(), change));
@@ -57,14 +63,14 @@ final class TestSnapshot {
                 .orElse(Entries.NONE);
     }
 
-    /** The topology's outputs, as far as they are known. */
+    /** Returns the topology's outputs, resolved as far as possible. */
     SortedMap<String, Value> outputs() {
         TreeMap<String, Value> outputs = new TreeMap<>(topology.outputs());
         outputs.replaceAll((_, value) -> resolution.known(value));
         return outputs;
     }
 
-    /** The topology's checks, as far as they are known. */
+    /** Returns the topology's checks, resolved as far as possible. */
     List<Check> checks() {
         return topology.directions().checks().stream()
                 .map(check -> new Check(
@@ -77,7 +83,11 @@ final class TestSnapshot {
                 resolution.known(condition.holds()), resolution.known(condition.message()), condition.place());
     }
 
-    /** Expressions as an {@code assert} sees them; {@code earlier} are the outputs of earlier runs, by their names. */
+    /**
+     * Returns the session in which {@code assert} expressions are evaluated.
+     *
+     * @param earlier the outputs of earlier runs, by run name
+     */
     ExpressionSession expressions(ExpressionSession topologys, Entries earlier, List<String> hosts, Optional<Plan> plan) {
         TreeMap<String, Value> more = new TreeMap<>();
         more.put("output", new Entries(outputs()));

@@ -1,17 +1,17 @@
 package io.skep.cli.testrunner;
 
-/** How a run, or a file with all its runs, ended. A file ends as the worst of its runs. */
+/** The outcome of a run or of a test file, in order of increasing severity. A file has the worst status of its runs. */
 public enum TestStatus {
-    /** Everything was as the test says. */
+    /** All assertions and expectations held. */
     PASS,
-    /** It was not played, because one before it could not be played to its end. */
+    /** The run was skipped because an earlier run ended with an error. */
     SKIP,
-    /** It was played to its end, and something was not as the test says. */
+    /** The run completed, but an assertion or expectation did not hold. */
     FAIL,
-    /** It could not be played to its end. */
+    /** The run could not complete. */
     ERROR;
 
-    /** The word for it, in both kinds of output. */
+    /** Returns the label used in both text and JSON output. */
     public String word() {
         return switch (this) {
             case PASS -> "pass";
@@ -21,7 +21,7 @@ public enum TestStatus {
         };
     }
 
-    /** The worse of both. */
+    /** Returns the more severe of the two statuses. */
     TestStatus and(TestStatus other) {
         return compareTo(other) >= 0 ? this : other;
     }

@@ -5,21 +5,21 @@ import io.skep.plans.core.config.VariableInput;
 import java.util.Collection;
 import java.util.List;
 
-/** Plays test files, one after the other, each in a world of its own. */
+/** Runs test files sequentially, each in its own sandbox. */
 public final class TestSuiteRunner {
 
     private final SkepCommand skep;
     private final List<VariableInput> typed;
     private final TestReporter report;
 
-    /** @param typed values for variables, which count less than those of a test file */
+    /** @param typed variable values from the command line, which values in a test file override */
     public TestSuiteRunner(SkepCommand skep, List<VariableInput> typed, TestReporter report) {
         this.skep = skep;
         this.typed = List.copyOf(typed);
         this.report = report;
     }
 
-    /** Plays all of them. */
+    /** Runs all files and returns the totals. */
     public TestTotals play(Collection<TestFile> files) throws InterruptedException {
         report.begin(files);
         TestTotals totals = TestTotals.NONE;

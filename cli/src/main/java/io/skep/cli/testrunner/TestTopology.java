@@ -15,19 +15,21 @@ import java.nio.file.Path;
 import java.util.TreeMap;
 
 /**
- * A topology as it is in a test. What it imports is made, since nothing is there that could be taken up. No program that
- * makes an image archive is started: each file that it names is there, without images, in the test's own folder.
+ * Adapts a topology to run in a test sandbox.
+ *
+ * <p>Imported resources are created instead, because the sandbox has nothing to import. Commands that build image
+ * archives are not run. Each archive that the topology names is created as an empty archive in the sandbox directory.
  */
 final class TestTopology {
 
     private final Path folder;
 
-    /** @param folder the test's own, where paths begin */
+    /** @param folder the sandbox directory, against which paths are resolved */
     TestTopology(Path folder) {
         this.folder = folder;
     }
 
-    /** The topology whose archives are all there, and that imports nothing. */
+    /** Creates the empty archives and returns the topology without its imports. */
     Topology ready(Topology topology) {
         Directives directions = topology.directions();
         TreeMap<Address, Resource> resources = new TreeMap<>(topology.resources());
@@ -60,7 +62,10 @@ final class TestTopology {
         };
     }
 
-    /** The same engine from packages: a bundle is there only where it is used. */
+    /**
+     * Returns the engine spec changed to install from packages, because a bundle exists only on the machine that
+     * deploys it.
+     */
     private static Entries unbundled(Entries spec) {
         Entries without = spec.with("bundle", Value.NOTHING);
         return Values.textOf(spec, "source").filter("bundle"::equals).isPresent()

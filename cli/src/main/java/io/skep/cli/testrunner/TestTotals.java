@@ -1,12 +1,16 @@
 package io.skep.cli.testrunner;
 
-/** How many runs ended how; {@code verdict} is the worst of all files, teardowns included. */
+/**
+ * Counts test runs by outcome.
+ *
+ * @param verdict the worst status of all files, including their teardowns
+ */
 public record TestTotals(TestStatus verdict, int passed, int failed, int errored, int skipped) {
 
-    /** Nothing played yet. */
+    /** The totals before any run. */
     static final TestTotals NONE = new TestTotals(TestStatus.PASS, 0, 0, 0, 0);
 
-    /** With one more run. */
+    /** Returns these totals plus one run with the given status. */
     TestTotals with(TestStatus run) {
         return new TestTotals(
                 verdict.and(run),
@@ -16,12 +20,12 @@ public record TestTotals(TestStatus verdict, int passed, int failed, int errored
                 skipped + (run == TestStatus.SKIP ? 1 : 0));
     }
 
-    /** The same where what was made could not be destroyed. */
+    /** Returns these totals with the error status, for a teardown that failed. */
     TestTotals undestroyed() {
         return new TestTotals(verdict.and(TestStatus.ERROR), passed, failed, errored, skipped);
     }
 
-    /** Both together. */
+    /** Returns the sum of both totals. */
     TestTotals and(TestTotals other) {
         return new TestTotals(
                 verdict.and(other.verdict),
@@ -31,12 +35,12 @@ public record TestTotals(TestStatus verdict, int passed, int failed, int errored
                 skipped + other.skipped);
     }
 
-    /** Whether all that was asserted is so. */
+    /** Returns whether every run and teardown succeeded. */
     public boolean success() {
         return verdict == TestStatus.PASS;
     }
 
-    /** {@code 3 passed, 0 failed, 1 skipped}. */
+    /** Returns a summary such as {@code 3 passed, 0 failed, 1 skipped}. */
     public String text() {
         return passed + " passed, " + (failed + errored) + " failed"
                 + (skipped == 0 ? "" : ", " + skipped + " skipped");

@@ -1,6 +1,6 @@
 /**
- * {@code skep test}: reads test files, plays their runs one after the other in a simulated world, and judges what they
- * assert. Prints nothing itself: it tells a {@link io.skep.cli.testrunner.TestReporter}.
+ * Implements {@code skep test}: parses test files, executes their runs in order against simulated hosts, and evaluates
+ * their assertions. All output goes through a {@link io.skep.cli.testrunner.TestReporter}.
  */
 @NullMarked
 package io.skep.cli.testrunner;

@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What {@code skep audit} found, as tables for people and as JSON for programs. Pure.
+ * Renders the results of {@code skep audit} as tables or as JSON. Has no side effects.
  *
- * @param hosts in the order in which they are shown
- * @param failed whether only what fails is shown
+ * @param hosts the results, in display order
+ * @param failed whether to list only the failed controls
  */
 public record AuditView(List<Audited> hosts, boolean failed) {
 
     private static final String FORMAT = "1.0";
 
     /**
-     * One host.
+     * The audit result of one host.
      *
-     * @param audit empty where it was not reached
-     * @param why it was not reached
+     * @param audit the result, or empty if the host was unreachable
+     * @param why the reason that the host was unreachable
      */
     public record Audited(String host, Optional<HostAudit> audit, String why) {
 
@@ -34,26 +34,26 @@ public record AuditView(List<Audited> hosts, boolean failed) {
         }
     }
 
-    /** Whether every host was reached and no item fails. */
+    /** Returns whether every host was reachable and no control failed. */
     public boolean passes() {
         return hosts.stream().allMatch(Audited::passes);
     }
 
-    /** A table for each host, with a sum below it. */
+    /** Returns a table for each host, each followed by its totals. */
     public String text() {
         if (hosts.isEmpty()) {
-            return "Nothing was judged: no host of the topology exists yet.";
+            return "Nothing to audit. No host in this topology has been created yet.";
         }
         return hosts.stream()
                 .map(each -> each.audit()
                         .map(audit -> table(audit) + each.host() + ": " + sum(audit) + "\n")
-                        .orElse("Error: " + each.host() + ": it is not reached: " + each.why() + ".\n"))
+                        .orElse("Error: " + each.host() + " is unreachable: " + each.why() + ".\n"))
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
     }
 
     private String table(HostAudit audit) {
-        Table columns = new Table("ITEM", "VERDICT", "WANTED", "WHY");
+        Table columns = new Table("CONTROL", "RESULT", "TITLE", "REASON");
         shown(audit)
                 .forEach(line -> columns.row(
                         line.item().number(),
@@ -75,7 +75,7 @@ public record AuditView(List<Audited> hosts, boolean failed) {
                 .toList();
     }
 
-    /** The same as one document. */
+    /** Returns the results as one JSON document. */
     public String json() {
         return JsonWriter.text(JsonWriter.object()
                 .with("format_version", FORMAT)

@@ -4,17 +4,17 @@ import io.skep.cli.terminal.Table;
 import io.skep.swarm.recovery.BackupMetadata;
 import java.util.Map;
 
-/** Backups as a table. */
+/** Renders swarm backups as a table. */
 public final class BackupsView {
 
     private BackupsView() {}
 
-    /** The table, by the names of their files. */
+    /** Returns the table for the given backups, which are keyed by file name. */
     public static String of(Map<String, BackupMetadata> backups) {
         if (backups.isEmpty()) {
-            return "There are no whole backups.";
+            return "No complete backups found.";
         }
-        Table columns = new Table("FILE", "TAKEN", "SWARM", "MANAGER", "ENGINE", "AUTOLOCKED", "NODES", "SIZE");
+        Table columns = new Table("FILE", "CREATED", "SWARM", "MANAGER", "ENGINE", "AUTOLOCKED", "NODES", "SIZE");
         backups.forEach((file, facts) -> columns.row(
                 file,
                 facts.at().toString().replaceFirst("\\.\\d+", ""),

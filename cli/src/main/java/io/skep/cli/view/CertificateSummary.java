@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a survey tells of certificates: until when they are valid, and which are not in order. */
+/** Summarizes the certificates in a refresh result: when they expire and which ones need attention. */
 record CertificateSummary(RefreshResult survey) {
 
     private static final String VALID = "valid";
@@ -20,19 +20,19 @@ record CertificateSummary(RefreshResult survey) {
     private static final Set<String> KINDS = Set.of("tls", "client", "engine");
     private static final int DAY = 10;
 
-    /** Whether any engine has one. */
+    /** Returns whether any engine has a certificate. */
     boolean engines() {
         return survey.seen().keySet().stream()
                 .anyMatch(address ->
                         address.kind().equals("engine") && !until(address).isEmpty());
     }
 
-    /** The day on which an engine's ends; empty where it has none. */
+    /** Returns the date on which an engine's certificate expires, or an empty string if it has none. */
     String until(Address engine) {
         return ends(survey.window().outputs(engine)).map(CertificateSummary::day).orElse("");
     }
 
-    /** The line that tells of the authority; empty where there is none. */
+    /** Returns the line that describes the certificate authority, or an empty string if there is none. */
     String text() {
         return survey.seen().keySet().stream()
                 .filter(address -> address.kind().equals("tls"))
@@ -42,7 +42,7 @@ record CertificateSummary(RefreshResult survey) {
                 .orElse("");
     }
 
-    /** What somebody should look after. */
+    /** Returns one message for each certificate that needs attention. */
     List<String> cares() {
         List<String> cares = new ArrayList<>();
         survey.seen()
@@ -52,12 +52,12 @@ record CertificateSummary(RefreshResult survey) {
         return cares;
     }
 
-    /** When the certificate ends that a resource's outputs tell of. */
+    /** Returns the certificate expiry time from a resource's outputs. */
     static Optional<String> ends(Entries outputs) {
         return Values.textOf(outputs, "certificate_expires").or(() -> Values.textOf(outputs, "expires"));
     }
 
-    /** How the certificate of a resource stands; empty where it has none. */
+    /** Returns the status of a resource's certificate, or empty if it has none. */
     static Optional<String> standing(Address address, Observed seen) {
         if (!KINDS.contains(address.kind()) || !(seen instanceof Observed.Present(Entries values, Entries _))) {
             return Optional.empty();
@@ -65,7 +65,7 @@ record CertificateSummary(RefreshResult survey) {
         return Values.textOf(address.kind().equals("engine") ? Values.entriesOf(values, "tls") : values, CERTIFICATE);
     }
 
-    private static String sentence(Address address, String standing) {
+    /** Returns the message for a status. The status also appears in JSON output, so it is reworded only here. */ private static String sentence(Address address, String standing) {
         String whose = switch (address.kind()) {
             case "engine" -> "The certificate of the engine on " + address.label();
             case "client" -> "The certificate of client " + address.name();
@@ -73,11 +73,14 @@ record CertificateSummary(RefreshResult survey) {
         };
         boolean verb = standing.matches("(ends|expired|lacks|trusts) .*");
         String said =
-                address.kind().equals("tls") && !verb ? ": " + standing : verb ? " " + standing : " is " + standing;
-        return whose + said + "; plan and apply mend it.";
+                address.kind().equals("tls") && !verb ? ": " + standing : verb ? " " + standing.replaceFirst("^ends ", "expires ").replaceFirst("^lacks ", "is missing ") : " is " + standing;
+        return whose + said + ". Run `skep apply` to fix it.";
     }
 
-    /** Whether nothing but the standing of a certificate differs, which nobody changed: it is told in words of its own. */
+    /**
+     * Returns whether a change affects only the certificate status. No user made such a change, so it is reported
+     * separately from drift.
+     */
     static boolean onlyAge(Change change) {
         return change instanceof Change.Update update
                 && KINDS.contains(update.address().kind())

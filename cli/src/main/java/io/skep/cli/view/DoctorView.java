@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What {@code skep doctor} found, as tables for people and as JSON for programs. Pure.
+ * Renders the results of {@code skep doctor} as tables or as JSON. Has no side effects.
  *
- * @param hosts those that answered, by name
- * @param legacy containers of legacy swarms on them
+ * @param hosts the hosts that responded, by name
+ * @param legacy the legacy swarm containers on those hosts
  */
 public record DoctorView(
         SortedMap<String, HostInspection> hosts,
@@ -29,7 +29,7 @@ public record DoctorView(
     private static final String FORMAT = "1.0";
     private static final int ROUND = 1024;
 
-    /** The tables, and below them what is to be done. */
+    /** Returns the tables, followed by each finding and its remedy. */
     public String text() {
         StringBuilder text = new StringBuilder();
         Table columns = new Table("HOST", "ENGINE", "SWARM", "KERNEL", "FREE", "CLOCK", "MTU");
@@ -39,13 +39,13 @@ public record DoctorView(
                 or(sight.swarm(), "-"),
                 or(sight.kernel(), "-"),
                 sight.freeKilobytes() < 0 ? "-" : sight.freeKilobytes() / ROUND + " MB",
-                sight.skew().isZero() ? "right" : sight.skew().toSeconds() + " s",
+                sight.skew().isZero() ? "ok" : sight.skew().toSeconds() + " s",
                 sight.mtu() < 0 ? "-" : Integer.toString(sight.mtu())));
         text.append(columns.text());
         text.append(new LegacySwarmView(legacy).text());
         ports.forEach(port -> matrix(port).ifPresent(matrix -> text.append('\n').append(matrix)));
         if (findings.isEmpty()) {
-            return text.append("\nAll is well.").toString();
+            return text.append("\nNo problems found.").toString();
         }
         findings.forEach(each -> text.append('\n')
                 .append(each.fatal() ? "Error: " : "Warning: ")
@@ -57,7 +57,7 @@ public record DoctorView(
         return text.toString().stripTrailing();
     }
 
-    /** Who reaches whom at a port; a row is from, a column to. */
+    /** Returns the connectivity matrix of a port, with a row for each source and a column for each destination. */
     private Optional<String> matrix(SwarmPort port) {
         List<Wire> own = wires.stream().filter(wire -> wire.port().equals(port)).toList();
         if (own.isEmpty()) {
@@ -99,7 +99,7 @@ public record DoctorView(
         return text.isBlank() ? otherwise : text;
     }
 
-    /** The same as one document. */
+    /** Returns the results as one JSON document. */
     public String json() {
         return JsonWriter.text(JsonWriter.object()
                 .with("format_version", FORMAT)

@@ -7,14 +7,14 @@ import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
 
 /**
- * What may be written in a block, for {@code skep explain}.
+ * Renders the schema of a block or attribute for {@code skep explain}.
  *
- * @param path the block as it was asked for: {@code service.update}
- * @param typed how skep was started, to say what to type next
+ * @param path the requested path, such as {@code service.update}
+ * @param typed the command that started skep, for use in suggested commands
  */
 public record FieldsView(String path, String typed) {
 
-    /** A line for each attribute and each inner block, without a line feed at its end. */
+    /** Returns a table with one row for each attribute and nested block, without a trailing newline. */
     public String of(Schema schema) {
         Table columns = new Table("FIELD", "TYPE", "DEFAULT", "DESCRIPTION");
         for (Attribute each : schema.attributes()) {
@@ -31,7 +31,7 @@ public record FieldsView(String path, String typed) {
         return columns.isEmpty() ? path + " has no fields." : columns.text().stripTrailing();
     }
 
-    /** All that is known of one attribute. */
+    /** Returns the full description of one attribute. */
     public String of(Attribute attribute) {
         FieldDescription field = FieldDescription.of(path, attribute);
         StringBuilder text =
@@ -48,7 +48,7 @@ public record FieldsView(String path, String typed) {
                 .toString();
     }
 
-    /** The labels that a block may bear. */
+    /** Returns the list of labels that a block accepts. */
     public String labels(Nested block) {
         return "The label is one of: " + String.join(", ", block.labelled().names()) + "\nFor details, run: " + typed
                 + " explain " + path + "." + block.labelled().names().getFirst();

@@ -6,7 +6,10 @@ import io.skep.swarm.legacy.LegacyStatus;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One container of a legacy swarm, for programs; what its manager says of the pool where it is one. */
+/**
+ * Converts the status of a legacy swarm container to JSON. For a manager, this includes the engine pool that it
+ * reports.
+ */
 final class LegacySwarmJson {
 
     private LegacySwarmJson() {}

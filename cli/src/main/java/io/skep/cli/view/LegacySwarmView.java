@@ -7,14 +7,17 @@ import io.skep.swarm.legacy.LegacyStatus;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Legacy swarms as tables for people: who is manager and who is agent, as docker-machine's column SWARM told it, and the managers' pools. */
+/**
+ * Renders legacy swarms as tables: the managers and agents, as in docker-machine's SWARM column, and each manager's
+ * engine pool.
+ */
 public record LegacySwarmView(List<LegacyStatus> sights) {
 
     public LegacySwarmView {
         sights = List.copyOf(sights);
     }
 
-    /** The tables, a blank line before each; empty where there is no legacy swarm. */
+    /** Returns the tables, each preceded by a blank line, or an empty string if there is no legacy swarm. */
     public String text() {
         StringBuilder text = new StringBuilder();
         for (String discovery :
@@ -27,7 +30,7 @@ public record LegacySwarmView(List<LegacyStatus> sights) {
             own.forEach(each -> columns.row(
                     each.host().label(),
                     each.part().word(),
-                    each.container() + (each.ours() ? "" : " (not ours)"),
+                    each.container() + (each.ours() ? "" : " (unmanaged)"),
                     each.running() ? "running" : "stopped",
                     each.strategy(),
                     each.advertise(),
@@ -41,27 +44,25 @@ public record LegacySwarmView(List<LegacyStatus> sights) {
     }
 
     private static String pool(LegacyStatus manager, LegacyInfo info) {
-        String head = "\nThe manager on " + manager.host().label() + " answers: " + info.role() + ", strategy "
-                + info.strategy() + ", "
-                + info.engines().size() + (info.engines().size() == 1 ? " engine\n" : " engines\n");
+        String head = "\nThe manager on " + manager.host().label() + " reports: " + info.role() + ", strategy " + info.strategy() + ", " + info.engines().size() + (info.engines().size() == 1 ? " engine\n" : " engines\n");
         Table engines = new Table("ENGINE", "ADDRESS", "STATUS");
         info.engines().forEach(each -> engines.row(each.name(), each.address(), each.status()));
         return head + (engines.isEmpty() ? "" : engines.text());
     }
 
-    /** What somebody should look after, one sentence each. */
+    /** Returns one message for each problem that needs attention. */
     public List<String> cares() {
         List<String> cares = new ArrayList<>();
         for (LegacyStatus each : sights) {
             String where = each.container() + " on " + each.host().label();
             if (!each.running()) {
-                cares.add("The container " + where + " of a legacy swarm does not run.");
+                cares.add("Legacy swarm container " + where + " is not running.");
             } else if (each.part() == LegacyRole.MANAGER) {
                 each.info()
                         .map(LegacyInfo::trouble)
                         .filter(trouble -> !trouble.isEmpty())
                         .ifPresent(trouble ->
-                                cares.add("The manager " + where + " of a legacy swarm does not answer: " + trouble));
+                                cares.add("Legacy swarm manager " + where + " is not responding: " + trouble));
             }
         }
         return cares;

@@ -9,41 +9,43 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts that no state kept here records, for people and for programs.
+ * Renders orphaned hosts as a table or as JSON. An orphan is tagged with the topology's name but is not in any state
+ * available here.
  *
- * @param marked which drivers were asked, and which were not
- * @param unread why the state of another workspace, whose hosts may be among them, cannot be read, by its name
+ * @param marked the search result, which includes the drivers that could not be queried
+ * @param unread the reason that a workspace's state could not be read, by workspace name; its hosts may be listed as
+ *     orphans
  */
 public record OrphansView(
         String topology, List<TaggedHosts.Host> orphans, TaggedHosts marked, SortedMap<String, String> unread) {
     private static final String FORMAT = "1.0";
 
-    /** Where nobody could look, a line each; else empty. */
+    /** Returns one line for each driver or workspace that could not be checked, or an empty string if there is none. */
     public String unasked() {
         StringBuilder text = new StringBuilder();
         if (!marked.closed().isEmpty()) {
-            text.append("Not asked, as this machine has no access to them: ")
+            text.append("Skipped drivers that this machine has no access to: ")
                     .append(String.join(", ", marked.closed()))
                     .append(".\n");
         }
         marked.silent()
-                .forEach((driver, why) -> text.append("Nobody can tell whether there are more of the driver ")
+                .forEach((driver, why) -> text.append("The list may be incomplete. Cannot query driver ")
                         .append(driver)
                         .append(": ")
                         .append(why)
                         .append(".\n"));
-        unread.forEach((workspace, why) -> text.append("The state of the workspace \"")
+        unread.forEach((workspace, why) -> text.append("Hosts of workspace \"")
                 .append(workspace)
-                .append("\" cannot be read, so that its hosts may be among these: ")
+                .append("\" may be listed as orphans because its state cannot be read: ")
                 .append(why)
                 .append("\n"));
         return text.toString();
     }
 
-    /** For people; without a line feed at its end. */
+    /** Returns the table, without a trailing newline. */
     public String text() {
         if (orphans.isEmpty()) {
-            return "No host bears the name \"" + topology + "\" without being recorded here.";
+            return "No orphans. Every host found with the topology tag \"" + topology + "\" is in the state.";
         }
         Table columns = new Table("HOST", "NAME", "DRIVER", "ID", "LINEAGE");
         for (TaggedHosts.Host each : orphans) {
@@ -57,7 +59,7 @@ public record OrphansView(
         return columns.text().stripTrailing();
     }
 
-    /** For programs: one document. */
+    /** Returns the orphans as one JSON document. */
     public Map<String, @Nullable Object> json() {
         return JsonWriter.object()
                 .with("format_version", FORMAT)

@@ -6,20 +6,20 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a rebalance would do, for people and for programs. */
+/** Renders the changes that a rebalance would make, as text or as JSON. */
 public record RebalanceView(RebalanceOperation rebalancing) {
 
-    /** For people; without a line feed at its end. */
+    /** Returns the text, without a trailing newline. */
     public String text() {
         StringBuilder text = new StringBuilder();
         rebalancing
                 .remarks()
                 .forEach(remark -> text.append("Note: ").append(remark).append(".\n"));
         if (rebalancing.uneven().isEmpty()) {
-            return text.append("The tasks are evenly spread over the nodes that take them. There is nothing to do.")
+            return text.append("No changes. Tasks are evenly distributed across the eligible nodes.")
                     .toString();
         }
-        text.append("Services whose tasks are unevenly spread:\n\n");
+        text.append("Services with unevenly distributed tasks:\n\n");
         for (RebalanceOperation.Uneven each : rebalancing.uneven()) {
             text.append("  ~ ")
                     .append(each.address())
@@ -31,11 +31,11 @@ public record RebalanceView(RebalanceOperation rebalancing) {
                             .collect(Collectors.joining(", ")))
                     .append('\n');
         }
-        return text.append("\nTheir tasks are started anew, one service after the other. Nothing else is changed.")
+        return text.append("\nskep will restart their tasks, one service at a time. Nothing else will change.")
                 .toString();
     }
 
-    /** For programs: one object. */
+    /** Returns the changes as one JSON object. */
     public Map<String, @Nullable Object> json() {
         return JsonWriter.object()
                 .with("type", "rebalance")

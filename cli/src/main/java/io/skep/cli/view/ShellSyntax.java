@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The shells whose variables can be set by what skep prints, as {@code docker-machine env} does. */
+/** The shells for which {@code skep env} can print variable assignments, as {@code docker-machine env} does. */
 public enum ShellSyntax {
-    /** POSIX: sh, bash, zsh, dash, ksh. */
+    /** POSIX shells: sh, bash, zsh, dash and ksh. */
     SH,
-    /** fish. */
+    /** The fish shell. */
     FISH,
     /** PowerShell. */
     POWERSHELL,
@@ -26,14 +26,14 @@ public enum ShellSyntax {
     private static final Map<String, ShellSyntax> OTHER_NAMES =
             Map.of("bash", SH, "zsh", SH, "dash", SH, "ksh", SH, "csh", TCSH, "pwsh", POWERSHELL);
 
-    /** What one types to choose it. */
+    /** Returns the names that select a shell on the command line. */
     public static List<String> words() {
         return Arrays.stream(values())
                 .map(each -> each.name().toLowerCase(Locale.ROOT))
                 .toList();
     }
 
-    /** The shell of a name; empty for one that is unknown. */
+    /** Returns the shell with the given name, or empty if the name is unknown. */
     public static Optional<ShellSyntax> of(String word) {
         return Arrays.stream(values())
                 .filter(each -> each.name().equalsIgnoreCase(word))
@@ -41,13 +41,13 @@ public enum ShellSyntax {
                 .or(() -> Optional.ofNullable(OTHER_NAMES.get(word.toLowerCase(Locale.ROOT))));
     }
 
-    /** The shell somebody sits at, from the environment; POSIX where that does not tell. */
+    /** Detects the user's shell from the environment. Defaults to a POSIX shell. */
     public static ShellSyntax around(Map<String, String> environment) {
         Path program = Path.of(environment.getOrDefault("SHELL", "sh")).getFileName();
         return program == null ? SH : of(program.toString()).orElse(SH);
     }
 
-    /** The line that gives a variable a value. */
+    /** Returns the statement that sets a variable. */
     public String set(String name, String value) {
         return switch (this) {
             case SH -> "export " + name + "=" + Command.quoted(List.of(value));
@@ -60,7 +60,7 @@ public enum ShellSyntax {
         };
     }
 
-    /** The line that takes a variable away. */
+    /** Returns the statement that unsets a variable. */
     public String unset(String name) {
         return switch (this) {
             case SH -> "unset " + name;
@@ -72,16 +72,16 @@ public enum ShellSyntax {
         };
     }
 
-    /** The remark that says how what a command prints takes effect. */
+    /** Returns a comment that explains how to evaluate the output of the given command. */
     public String usage(String typed) {
         return switch (this) {
-            case SH -> "# To use it in this shell, type:\n# eval \"$(" + typed + ")\"";
-            case FISH -> "# To use it in this shell, type:\n# " + typed + " | source";
-            case POWERSHELL -> "# To use it in this shell, type:\n# & " + typed + " | Invoke-Expression";
+            case SH -> "# To configure your shell, run:\n# eval \"$(" + typed + ")\"";
+            case FISH -> "# To configure your shell, run:\n# " + typed + " | source";
+            case POWERSHELL -> "# To configure your shell, run:\n# & " + typed + " | Invoke-Expression";
             case CMD ->
-                "REM To use it in this shell, type:\nREM     @FOR /f \"tokens=*\" %i IN ('" + typed + "') DO @%i";
-            case TCSH -> "# To use it in this shell, type:\n# eval `" + typed + "`";
-            case EMACS -> ";; To use it, evaluate these lines.";
+                "REM To configure your shell, run:\nREM     @FOR /f \"tokens=*\" %i IN ('" + typed + "') DO @%i";
+            case TCSH -> "# To configure your shell, run:\n# eval `" + typed + "`";
+            case EMACS -> ";; To configure Emacs, evaluate these lines.";
         };
     }
 }

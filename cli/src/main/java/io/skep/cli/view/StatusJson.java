@@ -19,13 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How it stands, as one JSON document ({@code status -json}); {@code format_version} grows with every incompatible change. */
+/**
+ * Builds the JSON document of {@code skep status -json}. {@code format_version} increases with every incompatible
+ * change.
+ */
 public final class StatusJson {
     private static final String FORMAT = "1.0";
 
     private StatusJson() {}
 
-    /** Nothing is recorded. */
+    /** Returns the document for an empty state. */
     public static Map<String, @Nullable Object> nothing() {
         return JsonWriter.object()
                 .with("format_version", FORMAT)
@@ -34,11 +37,11 @@ public final class StatusJson {
     }
 
     /**
-     * The document.
+     * Returns the document.
      *
-     * @param silent why no manager answered
-     * @param legacy what is there of legacy swarms
-     * @param problems what needs attention, as the text output lists it
+     * @param silent the reason that no manager responded, if none did
+     * @param legacy the legacy swarm containers
+     * @param problems the problems that need attention, as the text output lists them
      */
     public static Map<String, @Nullable Object> of(
             State state,

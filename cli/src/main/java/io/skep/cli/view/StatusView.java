@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How it stands, as tables for people, and below them what somebody should look after. */
+/**
+ * Renders the output of {@code skep status}: tables of hosts, nodes, services and networks, followed by the problems
+ * that need attention.
+ */
 public final class StatusView {
     private static final Duration SOON = Duration.ofDays(30);
     private static final int FULL = 75;
@@ -42,17 +45,20 @@ public final class StatusView {
                 finding -> cares.add(finding.host() + ": " + finding.what() + ". " + finding.remedy() + "."));
     }
 
-    /** What needs attention, a sentence each. Complete once {@link #text} has been called. */
+    /**
+     * Returns one message for each problem that needs attention. The list is complete only after {@link #text} has been
+     * called.
+     */
     public List<String> problems() {
         return List.copyOf(cares);
     }
 
     /**
-     * The text.
+     * Renders the status.
      *
-     * @param swarm what a manager told; empty where there is no swarm
-     * @param silent why no manager did
-     * @param legacy what is there of legacy swarms
+     * @param swarm the status that a manager reported, or empty if there is no swarm
+     * @param silent the reason that no manager responded, if none did
+     * @param legacy the legacy swarm containers
      */
     public String text(Optional<SwarmStatus> swarm, Optional<String> silent, LegacySwarmView legacy) {
         StringBuilder text = new StringBuilder();
@@ -64,11 +70,11 @@ public final class StatusView {
         state.resources().values().stream()
                 .filter(each -> each.progress() != ResourceStatus.SETTLED)
                 .forEach(each -> cares.add(
-                        "Work on " + each.address() + " was begun and has not ended; skep plan shows what is left."));
+                        each.address() + " has an unfinished change. Run `skep plan` to see what remains."));
         survey.drift().stream()
                 .filter(change -> !CertificateSummary.onlyAge(change) && !stopped(change.address()))
                 .forEach(change -> cares.add(drifted(change)));
-        text.append(cares.isEmpty() ? "\nAll is as it was left.\n" : "\nLook after:\n");
+        text.append(cares.isEmpty() ? "\nNo drift.\n" : "\nNeeds attention:\n");
         cares.forEach(care -> text.append("- ").append(care).append('\n'));
         return text.toString().stripTrailing();
     }
@@ -76,7 +82,7 @@ public final class StatusView {
     private String hosts() {
         CertificateSummary certificates = new CertificateSummary(survey);
         Table hosts = certificates.engines()
-                ? new Table("HOST", "ADDRESS", "STATE", "ENGINE", "CERTIFICATE UNTIL")
+                ? new Table("HOST", "ADDRESS", "STATE", "ENGINE", "CERTIFICATE EXPIRES")
                 : new Table("HOST", "ADDRESS", "STATE", "ENGINE");
         for (Address host : state.resources().keySet()) {
             if (host.kind().equals("host")) {
@@ -104,14 +110,14 @@ public final class StatusView {
         }
         if (survey.window().seen(engine) instanceof Observed.Present present
                 && !Values.boolOf(present.values(), "running").orElse(true)) {
-            cares.add("The engine of " + engine.label() + " is not running. Run skep apply to start it.");
+            cares.add("The engine on " + engine.label() + " is not running. Run `skep apply` to start it.");
             return (version + " stopped").strip();
         }
         String word = state(engine);
-        return word.equals("there") ? version : (version + " " + word).strip();
+        return word.equals("running") ? version : (version + " " + word).strip();
     }
 
-    /** Whether it is a host that does not run, or the engine or node of one. */
+    /** Returns whether the address is a stopped host, or the engine or node of a stopped host. */
     private boolean stopped(Address address) {
         return Set.of("host", "engine", "node").contains(address.kind())
                 && survey.window().seen(address.as("host")).stopped();
@@ -121,34 +127,33 @@ public final class StatusView {
         return switch (survey.seen().getOrDefault(address, new Observed.Absent())) {
             case Observed.Present _
             when stopped(address) -> {
-                cares.add(address + " is stopped; skep start '" + address
-                        + "' starts it. If it runs and has only lost its address: skep apply.");
+                cares.add(address + " is stopped. Run `skep start '" + address + "'` to start it. " + "If it is running and has only lost its address, run `skep apply`.");
                 yield "stopped";
             }
             case Observed.Absent _
             when state.recorded(address)
                     .filter(each -> each.progress() == ResourceStatus.MAKING)
-                    .isPresent() -> "not made";
-            case Observed.Present _ -> "there";
-            case Observed.Absent _ -> "gone";
+                    .isPresent() -> "not created";
+            case Observed.Present _ -> "running";
+            case Observed.Absent _ -> "missing";
             case Observed.Foreign(String why) -> {
                 cares.add(address + ": " + why);
-                yield "not ours";
+                yield "foreign";
             }
             case Observed.Unreachable(String why) -> {
                 cares.add(address + ": " + why);
-                yield "silent";
+                yield "unreachable";
             }
         };
     }
 
     private String swarm(SwarmStatus sight) {
-        StringBuilder text = new StringBuilder("Swarm " + sight.id() + ", asked through " + sight.through() + "\n");
+        StringBuilder text = new StringBuilder("Swarm " + sight.id() + " (queried through " + sight.through() + ")\n");
         text.append("Managers: ").append(sight.reachable()).append(" of ").append(sight.managers());
         text.append(" reachable; ").append(margin(sight.margin())).append('\n');
         sight.authorityEnds()
                 .ifPresent(end ->
-                        text.append("Authority: valid until ").append(day(end)).append('\n'));
+                        text.append("Swarm CA: valid until ").append(day(end)).append('\n'));
         text.append('\n').append(nodes(sight));
         text.append(services(sight)).append(networks(sight));
         return text.toString();
@@ -156,18 +161,18 @@ public final class StatusView {
 
     private String margin(long margin) {
         if (margin == 0) {
-            cares.add("No manager may fail: the next one that does leaves the swarm without a majority.");
-            return "none may fail";
+            cares.add("The swarm will lose quorum if another manager fails.");
+            return "cannot tolerate a manager failure";
         }
         if (margin < 0) {
-            cares.add("The managers that answer are no majority.");
-            return "no majority";
+            cares.add("The swarm has lost quorum. Too few managers are reachable.");
+            return "no quorum";
         }
-        return margin + " more may fail";
+        return "can tolerate " + margin + (margin == 1 ? " manager failure" : " manager failures");
     }
 
     private String nodes(SwarmStatus sight) {
-        Table nodes = new Table("NODE", "ROLE", "STATE", "AVAILABILITY", "ENGINE", "CERTIFICATE UNTIL");
+        Table nodes = new Table("NODE", "ROLE", "STATE", "AVAILABILITY", "ENGINE", "CERTIFICATE EXPIRES");
         for (NodeStatus node : sight.nodes()) {
             String role = node.leader() ? "leader" : node.manager() ? "manager" : "worker";
             nodes.row(
@@ -178,22 +183,19 @@ public final class StatusView {
                     node.engine(),
                     node.certificateEnds().map(StatusView::day).orElse(""));
             if (node.host().isEmpty()) {
-                cares.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state()
-                        + ") is in the swarm, and skep did not bring it there.");
+                cares.add("Node " + node.hostname() + " (" + node.id() + ", " + node.state() + ") is in the swarm but is not managed by skep.");
             } else if (!node.state().equals("ready")) {
-                cares.add("Node " + node.name() + " is " + node.state()
-                        + (node.trouble().isEmpty() ? "." : "; its engine says: " + node.trouble()));
+                cares.add("Node " + node.name() + " is " + node.state() + (node.trouble().isEmpty() ? "." : ". Its engine reports: " + node.trouble()));
             } else if (!node.reachable()) {
                 cares.add("Manager " + node.name() + " is unreachable.");
             }
             node.certificateEnds()
                     .filter(end -> end.isBefore(now.plus(Duration.ofDays(1))))
-                    .ifPresent(end -> cares.add("The certificate of node " + node.name() + " ends at " + end
-                            + "; the engine renews it by itself while it reaches a manager."));
+                    .ifPresent(end -> cares.add("The certificate of node " + node.name() + " expires at " + end + ". The engine renews it automatically as long as it can reach a manager."));
         }
         sight.authorityEnds()
                 .filter(end -> end.isBefore(now.plus(SOON)))
-                .ifPresent(end -> cares.add("The swarm's authority ends on " + day(end) + "."));
+                .ifPresent(end -> cares.add("The swarm CA certificate expires on " + day(end) + "."));
         return nodes.text();
     }
 
@@ -202,12 +204,12 @@ public final class StatusView {
         for (ServiceStatus service : sight.services()) {
             String tasks = service.running() + "/" + service.wanted();
             services.row(
-                    service.name() + (service.ours() ? "" : " (not ours)"),
+                    service.name() + (service.ours() ? "" : " (unmanaged)"),
                     service.mode(),
                     tasks,
                     service.update(),
                     service.image());
-            service.problems().forEach(problem -> cares.add(problem + ". Run: skep ps " + service.name()));
+            service.problems().forEach(problem -> cares.add(problem + ". Run `skep ps " + service.name() + "` for details."));
         }
         return services.isEmpty() ? "" : "\n" + services.text();
     }
@@ -219,10 +221,9 @@ public final class StatusView {
             networks.row(
                     subnet.network(),
                     subnet.subnet(),
-                    subnet.used() + " of " + subnet.capacity() + " (" + share + " %)");
+                    subnet.used() + " of " + subnet.capacity() + " (" + share + "%)");
             if (share >= FULL) {
-                cares.add("The subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + share
-                        + " % full.");
+                cares.add("Subnet " + subnet.subnet() + " of network " + subnet.network() + " is " + share + "% full.");
             }
         }
         return networks.isEmpty() ? "" : "\n" + networks.text();
@@ -231,13 +232,11 @@ public final class StatusView {
     private String drifted(Change change) {
         Optional<String> drained = ManualDrain.since(survey.window().outputs(change.address()));
         if (drained.isPresent()) {
-            return change.address() + " was drained by skep drain at " + drained.get() + "; skep activate '"
-                    + change.address().as("host") + "' has it take tasks again.";
+            return change.address() + " was drained by `skep drain` at " + drained.get() + ". Run `skep activate '" + change.address().as("host") + "'` to schedule tasks on it again.";
         }
         return change instanceof Change.Update(Address address, var _, var _, List<Difference> differences)
-                ? address + " was changed by somebody else: "
-                        + differences.stream().map(Difference::path).collect(Collectors.joining(", "))
-                : change.address() + " is gone.";
+                ? address + " was changed outside of skep: " + differences.stream().map(Difference::path).collect(Collectors.joining(", "))
+                : change.address() + " no longer exists.";
     }
 
     private static String day(Instant moment) {

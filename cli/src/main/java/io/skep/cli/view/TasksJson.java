@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks as one JSON document ({@code ps -json}); {@code format_version} grows with every incompatible change. */
+/**
+ * Builds the JSON document of {@code skep ps -json}. {@code format_version} increases with every incompatible change.
+ */
 public final class TasksJson {
     private static final String FORMAT = "1.0";
 
     private TasksJson() {}
 
-    /** The document. */
+    /** Returns the document for the given tasks. */
     public static Map<String, @Nullable Object> of(List<TaskInfo> tasks) {
         return JsonWriter.object()
                 .with("format_version", FORMAT)

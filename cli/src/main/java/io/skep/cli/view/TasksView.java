@@ -8,15 +8,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Tasks as a table for people; {@code now} is what it measures from. */
+/**
+ * Renders tasks as a table.
+ *
+ * @param now the time against which task ages are measured
+ */
 public record TasksView(Instant now) {
 
-    /** The table, without a line feed at its end. */
+    /** Returns the table, without a trailing newline. */
     public String text(List<TaskInfo> tasks) {
         if (tasks.isEmpty()) {
-            return "There are no such tasks.";
+            return "No matching tasks found.";
         }
-        Table columns = new Table("TASK", "HOST", "STATE", "SINCE", "WANTED", "IMAGE", "ERROR");
+        Table columns = new Table("TASK", "HOST", "STATE", "SINCE", "DESIRED", "IMAGE", "ERROR");
         for (TaskInfo task : tasks) {
             columns.row(
                     task.name(),

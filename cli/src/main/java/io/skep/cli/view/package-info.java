@@ -1,4 +1,7 @@
-/** What a person or a program sees: plans, progress, values and errors as text, colours and JSON. Nothing here acts. */
+/**
+ * Renders the results of commands such as {@code status}, {@code doctor}, {@code audit} and {@code ps} as text or JSON.
+ * Views only format data and never change anything.
+ */
 @NullMarked
 package io.skep.cli.view;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies between folders that stand for this machine and for two hosts. */
+/** Tests copying between directories that represent the local machine and two hosts. */
 class FileCopierTest {
 
     @TempDir
@@ -47,7 +47,7 @@ class FileCopierTest {
     }
 
     @Test
-    void a_file_goes_to_a_host_from_it_and_from_one_to_another() throws IOException {
+    void copies_a_file_to_from_and_between_hosts() throws IOException {
         Path file = write("here/a", "text");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-x---"));
 
@@ -62,7 +62,7 @@ class FileCopierTest {
     }
 
     @Test
-    void a_folder_that_is_there_takes_files_in_under_their_names() throws IOException {
+    void copies_files_into_an_existing_directory() throws IOException {
         write("here/a", "one");
         write("here/b", "two");
         Files.createDirectories(root.resolve("alpha/in"));
@@ -76,13 +76,13 @@ class FileCopierTest {
     }
 
     @Test
-    void folders_go_with_what_is_in_them_only_when_it_is_asked_for() throws IOException {
+    void copies_directories_only_when_recursive() throws IOException {
         write("here/site/a", "one");
         write("here/site/deep/er/b", "two");
 
         assertThatThrownBy(() -> copy(false, "site", "alpha:site"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("site is a folder. To copy it with what is in it, type: skep scp -r");
+                .hasMessage("site is a directory. Run `skep scp -r` to copy it recursively.");
         copy(true, "site", "alpha:new");
         copy(true, "site/", "alpha:new");
         copy(true, "alpha:new", "beta:");
@@ -93,21 +93,21 @@ class FileCopierTest {
     }
 
     @Test
-    void what_cannot_be_copied_is_told() throws IOException {
+    void reports_why_a_copy_fails() throws IOException {
         write("here/a", "one");
         write("here/b", "two");
         write("here/site/a", "one");
 
-        assertThatThrownBy(() -> copy(false, "none", "alpha:x")).hasMessage("There is no file or folder none.");
-        assertThatThrownBy(() -> copy(false, "a", "b", "alpha:x")).hasMessageContaining("alpha:x is no folder");
-        assertThatThrownBy(() -> copy(true, "site", "b")).hasMessage("b is a file, and site is a folder.");
-        assertThatThrownBy(() -> copy(false, "a", "a")).hasMessage("a is to be copied to itself.");
+        assertThatThrownBy(() -> copy(false, "none", "alpha:x")).hasMessage("No such file or directory: none");
+        assertThatThrownBy(() -> copy(false, "a", "b", "alpha:x")).hasMessageContaining("alpha:x is not a directory");
+        assertThatThrownBy(() -> copy(true, "site", "b")).hasMessage("Cannot overwrite file b with directory site.");
+        assertThatThrownBy(() -> copy(false, "a", "a")).hasMessage("Cannot copy a to itself.");
         assertThatThrownBy(() -> copy(false, "a", "alpha:no/such/folder"))
                 .hasMessageStartingWith("Cannot copy a to alpha:no/such/folder: ");
     }
 
     @Test
-    void a_colon_behind_a_slash_is_part_of_a_path() {
+    void treats_a_colon_after_a_slash_as_part_of_the_path() {
         assertThat(CopyLocation.of("./a:b").host()).isEmpty();
         assertThat(CopyLocation.of("alpha:/a:b").host()).contains("alpha");
         assertThat(CopyLocation.of("alpha:").path()).isEqualTo(".");

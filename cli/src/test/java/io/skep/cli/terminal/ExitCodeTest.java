@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ExitCodeTest {
     @Test
-    void the_numbers_that_scripts_rely_on_never_change() {
+    void exit_code_numbers_never_change() {
         assertThat(Arrays.stream(ExitCode.values()).map(each -> each.number() + " " + each.name()))
                 .containsExactly(
                         "0 SUCCESS",

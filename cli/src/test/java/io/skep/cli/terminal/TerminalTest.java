@@ -9,12 +9,12 @@ class TerminalTest {
     private static final Map<String, String> USUAL = Map.of("TERM", "xterm-256color");
 
     @Test
-    void a_terminal_is_coloured_and_redrawn() {
+    void a_terminal_supports_color_and_redrawing() {
         assertThat(Terminal.judge(USUAL, true, true, false)).isEqualTo(new Terminal(true, true, AnsiStyle.COLOURED));
     }
 
     @Test
-    void no_colour_takes_the_colours_and_leaves_the_redrawing() {
+    void no_color_disables_color_but_not_redrawing() {
         Terminal plain = new Terminal(true, true, AnsiStyle.PLAIN);
 
         assertThat(Terminal.judge(USUAL, true, true, true)).isEqualTo(plain);
@@ -23,7 +23,7 @@ class TerminalTest {
     }
 
     @Test
-    void a_pipe_a_dumb_terminal_and_a_build_server_get_plain_lines() {
+    void pipes_dumb_terminals_and_ci_get_plain_output() {
         assertThat(Terminal.judge(USUAL, true, false, false)).isEqualTo(new Terminal(false, true, AnsiStyle.PLAIN));
         assertThat(Terminal.judge(Map.of("TERM", "dumb"), true, true, false).writes())
                 .isFalse();

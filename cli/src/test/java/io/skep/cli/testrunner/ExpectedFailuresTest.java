@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run may expect to fail. */
+/** Tests {@code expect_failures}. */
 class ExpectedFailuresTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class ExpectedFailuresTest {
     }
 
     @Test
-    void a_refused_variable_a_failed_check_and_a_broken_policy_can_be_expected() throws IOException {
+    void accepts_expected_failures_of_variables_checks_and_policies() throws IOException {
         Left left = here.play("""
                 run "too_many" {
                   command = plan
@@ -42,14 +42,14 @@ class ExpectedFailuresTest {
                 """);
 
         assertThat(left.err())
-                .contains("check.few was expected to fail in this run, and nothing says that it did.")
+                .contains("check.few was expected to fail in this run, but it did not report an error.")
                 .doesNotContain("At most four.", "Not four.", "Rather many.");
         assertThat(left.out())
                 .contains("run \"too_many\"... pass", "run \"rather_many\"... pass", "run \"not_four\"... fail");
     }
 
     @Test
-    void what_fails_and_is_not_expected_is_told() throws IOException {
+    void reports_unexpected_failures() throws IOException {
         Left left = here.play("""
                 run "rather_many" {
                   variables { workers = 3 }
@@ -66,7 +66,7 @@ class ExpectedFailuresTest {
     }
 
     @Test
-    void a_failure_that_was_expected_and_did_not_happen_fails_the_run() throws IOException {
+    void fails_a_run_whose_expected_failure_does_not_occur() throws IOException {
         Left left = here.play("""
                 run "few" {
                   command = plan
@@ -79,7 +79,7 @@ class ExpectedFailuresTest {
 
         assertThat(left.err())
                 .contains(
-                        "Expected failure did not happen",
+                        "Missing expected failure",
                         "line 5",
                         "var.workers was expected to fail",
                         "line 6",
@@ -88,7 +88,7 @@ class ExpectedFailuresTest {
     }
 
     @Test
-    void an_expected_failure_that_keeps_a_run_from_applying_fails_it() throws IOException {
+    void fails_a_run_whose_expected_failure_prevents_the_apply() throws IOException {
         Left left = here.play("""
                 run "too_many" {
                   variables { workers = 7 }
@@ -96,16 +96,14 @@ class ExpectedFailuresTest {
                 }
                 """);
 
-        assertThat(left.err())
-                .contains(
-                        "Expected failure before apply",
-                        "var.workers failed as expected, but in its variables, so nothing was applied.",
-                        "Write command = plan in this run.");
+        assertThat(left.err()).containsIgnoringWhitespaces("Expected failure before apply",
+                        "var.workers failed as expected during variable validation, so nothing was applied.",
+                        "Set command = plan in this run.");
         assertThat(left.exit()).isEqualTo(1);
     }
 
     @Test
-    void conditions_of_resources_can_be_expected_to_fail_while_planning_and_while_applying() throws IOException {
+    void accepts_expected_failures_of_preconditions_and_postconditions() throws IOException {
         here.write("conditions.hcl", """
                 network "front" {
                   lifecycle {
@@ -146,7 +144,7 @@ class ExpectedFailuresTest {
     }
 
     @Test
-    void a_name_that_the_topology_does_not_have_cannot_be_expected_to_fail() throws IOException {
+    void rejects_an_undeclared_name_in_expect_failures() throws IOException {
         Left left = here.play("""
                 run "wrong" {
                   command         = plan
@@ -157,7 +155,7 @@ class ExpectedFailuresTest {
         assertThat(left.err())
                 .contains(
                         "Unknown name in expect_failures",
-                        "The topology has no check.fex.",
+                        "The topology does not declare check.fex.",
                         "Did you mean \"check.few\"?",
                         "Did you mean \"service.web\"?");
         assertThat(left.exit()).isEqualTo(1);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run lets happen to the simulated world. */
+/** Tests the events that a run's {@code world} block injects into the simulation. */
 class InjectedEventsTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class InjectedEventsTest {
     }
 
     @Test
-    void a_host_that_vanished_is_missed_and_made_again() throws IOException {
+    void detects_and_recreates_a_vanished_host() throws IOException {
         Left left = here.play("""
                 run "made" {}
                 run "missed" {
@@ -58,7 +58,7 @@ class InjectedEventsTest {
     }
 
     @Test
-    void faults_last_for_one_run_and_a_failure_of_theirs_can_be_expected() throws IOException {
+    void faults_last_for_one_run_and_can_be_expected() throws IOException {
         Left left = here.play("""
                 run "broken" {
                   world { faults = { seed = 1, fail = 1 } }
@@ -77,7 +77,7 @@ class InjectedEventsTest {
     }
 
     @Test
-    void a_failure_that_a_fault_causes_and_nobody_expects_ends_the_file() throws IOException {
+    void an_unexpected_fault_skips_the_remaining_runs() throws IOException {
         String text = """
                 run "broken" {
                   world { faults = { seed = 1, fail = 1 } }
@@ -92,7 +92,7 @@ class InjectedEventsTest {
     }
 
     @Test
-    void hosts_reboot_are_cut_off_fill_up_and_time_passes() throws IOException {
+    void reboots_and_disconnects_hosts_and_advances_the_clock() throws IOException {
         Left left = here.play("""
                 run "made" {}
                 run "rebooted" {
@@ -112,7 +112,7 @@ class InjectedEventsTest {
     }
 
     @Test
-    void what_a_world_cannot_do_is_told_with_its_place() throws IOException {
+    void reports_an_invalid_world_block_with_its_location() throws IOException {
         Left left = here.play("""
                 run "wrong" {
                   world {
@@ -125,7 +125,7 @@ class InjectedEventsTest {
 
         assertThat(left.err())
                 .containsIgnoringWhitespaces(
-                        "There is no host ghost in the simulated world before this run. There is none at all.",
+                        "Host ghost does not exist in the simulation before this run. No hosts exist yet.",
                         "There is no fault \"fial\"",
                         "\"wobble\"",
                         "line 4");

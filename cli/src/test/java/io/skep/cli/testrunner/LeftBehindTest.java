@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said where the end of a file could not destroy what its runs had made. */
+/** Tests how each reporter reports a teardown that left resources behind. */
 class LeftBehindTest {
 
     private static final TestFile FILE = new TestFileReader(new Diagnostics())
@@ -40,19 +40,19 @@ class LeftBehindTest {
     }
 
     @Test
-    void a_person_is_told_and_the_file_has_failed() {
+    void text_output_lists_the_remaining_resources_and_fails_the_file() {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
 
         tell(new HumanTestReporter(new PrintWriter(out), new PrintWriter(err), AnsiStyle.PLAIN, false));
 
         assertThat(err.toString())
-                .contains("Error: Destroy failed", "Not destroyed after a.skeptest.hcl:\n  - host.web\n");
+                .contains("Error: Destroy failed", "These resources were not destroyed after a.skeptest.hcl:\n  - host.web\n");
         assertThat(out.toString()).contains("a.skeptest.hcl... fail", "Failure! 1 passed, 0 failed.");
     }
 
     @Test
-    void a_program_is_told_which_resources_are_left() {
+    void json_output_lists_the_remaining_resources() {
         StringWriter out = new StringWriter();
 
         tell(new JsonTestReporter(new JsonProgress(new PrintWriter(out), () -> Instant.EPOCH), false));
@@ -65,7 +65,7 @@ class LeftBehindTest {
     }
 
     @Test
-    void a_build_server_is_told() throws IOException {
+    void junit_report_lists_the_remaining_resources() throws IOException {
         tell(new CompositeTestReporter(List.of(new JunitTestReporter(folder.resolve("report.xml")))));
 
         assertThat(Files.readString(folder.resolve("report.xml")))

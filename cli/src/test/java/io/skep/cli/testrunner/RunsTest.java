@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What runs do, and what their assertions see. */
+/** Tests how runs execute and which values their assertions can use. */
 class RunsTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class RunsTest {
     }
 
     @Test
-    void assertions_see_what_is_applied_whichever_driver_the_topology_names() throws IOException {
+    void assertions_see_applied_values_regardless_of_the_driver() throws IOException {
         Left left = here.play("""
                 run "all_there" {
                   variables { workers = 2 }
@@ -60,7 +60,7 @@ class RunsTest {
     }
 
     @Test
-    void a_failed_assertion_shows_its_place_and_its_values_and_the_next_run_is_played() throws IOException {
+    void a_failed_assertion_shows_its_location_and_values_and_later_runs_continue() throws IOException {
         Left left = here.play("""
                 run "wrong" {
                   assert {
@@ -88,7 +88,7 @@ class RunsTest {
     }
 
     @Test
-    void runs_of_a_file_share_one_world_and_see_the_outputs_of_earlier_ones() throws IOException {
+    void runs_of_a_file_share_a_sandbox_and_see_earlier_outputs() throws IOException {
         Left left = here.play("""
                 run "first" {}
                 run "second" {
@@ -109,7 +109,7 @@ class RunsTest {
     }
 
     @Test
-    void each_file_begins_with_an_empty_world() throws IOException {
+    void each_file_starts_with_an_empty_sandbox() throws IOException {
         String text = """
                 variables { key = "k" }
                 run "new" {
@@ -130,7 +130,7 @@ class RunsTest {
     }
 
     @Test
-    void a_plan_sees_what_is_recorded_and_what_it_makes_is_not_known_yet() throws IOException {
+    void a_plan_run_knows_stored_values_but_not_those_of_new_resources() throws IOException {
         Left left = here.play("""
                 run "made" {}
                 run "more" {
@@ -160,7 +160,7 @@ class RunsTest {
     }
 
     @Test
-    void an_output_of_a_run_that_only_planned_cannot_be_given_to_a_variable() throws IOException {
+    void rejects_an_unknown_output_of_a_plan_run_as_a_variable_value() throws IOException {
         here.write("more.hcl", "variable \"other\" {\n  type = string\n  default = \"\"\n}\n");
 
         Left left = here.play("""
@@ -170,12 +170,12 @@ class RunsTest {
                 }
                 """);
 
-        assertThat(left.err()).contains("Value is not known yet", "line 4", "Let that run apply.");
+        assertThat(left.err()).contains("Value is not known yet", "line 4", "Set command = apply in that run.");
         assertThat(left.exit()).isEqualTo(1);
     }
 
     @Test
-    void options_of_the_plan_are_those_of_the_command() throws IOException {
+    void supports_the_options_of_the_plan_command() throws IOException {
         Left left = here.play("""
                 run "made" {}
                 run "anew" {
@@ -218,7 +218,7 @@ class RunsTest {
     }
 
     @Test
-    void a_secret_is_never_shown() throws IOException {
+    void never_shows_a_secret() throws IOException {
         Left left = here.play("""
                 run "secret" {
                   command = plan
@@ -230,12 +230,12 @@ class RunsTest {
                 """);
 
         assertThat(left.err())
-                .contains("var.key is (sensitive value)", "Its error message is sensitive and not shown.")
+                .contains("var.key is (sensitive value)", "The error message is sensitive and is not shown.")
                 .doesNotContain("hush-hush");
     }
 
     @Test
-    void values_of_a_file_count_more_than_those_typed_and_those_of_a_run_most() throws IOException {
+    void run_variables_override_file_variables_which_override_the_command_line() throws IOException {
         here.write("tests/one.skeptest.hcl", """
                 variables { key = "k" }
                 run "typed" {
@@ -263,7 +263,7 @@ class RunsTest {
     }
 
     @Test
-    void verbose_shows_the_state_that_a_run_leaves_or_its_plan() throws IOException {
+    void verbose_shows_the_plan_or_state_of_each_run() throws IOException {
         here.write("tests/one.skeptest.hcl", """
                 variables { key = "k" }
                 run "planned" { command = plan }

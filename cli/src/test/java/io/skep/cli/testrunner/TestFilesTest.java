@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files are played, how they are written, and how their play is told. */
+/** Tests how test files are discovered, parsed and reported. */
 class TestFilesTest {
 
     private static final String QUICK = """
@@ -29,7 +29,7 @@ class TestFilesTest {
     }
 
     @Test
-    void everything_wrong_with_how_a_file_is_written_is_told_and_nothing_is_played() throws IOException {
+    void reports_all_errors_in_a_file_and_runs_nothing() throws IOException {
         Left left = here.play("""
                 size = 3
                 rnu "typo" {}
@@ -56,22 +56,22 @@ class TestFilesTest {
                         "A test file has no attribute \"size\".",
                         "A test file has no block \"rnu\".",
                         "Did you mean \"run\"?",
-                        "A run has one name",
-                        "There is a run \"twice\" already, at tests/one.skeptest.hcl:5:1.",
+                        "A run block requires exactly one label",
+                        "run \"twice\" is already declared at tests/one.skeptest.hcl:5:1.",
                         "run \"twice\" has no attribute \"comand\".",
                         "\"command\" must be one of apply, plan.",
-                        "There is a block \"variables\" already.",
+                        "Only one \"variables\" block is allowed.",
                         "\"mode\" must be one of destroy, normal, refresh-only.",
                         "Did you mean \"normal\"?",
                         "\"expect_failures\" must be a list",
-                        "A block \"assert\" needs \"condition\" and \"error_message\".",
+                        "An \"assert\" block requires \"condition\" and \"error_message\".",
                         "assert has no attribute \"hint\".");
         assertThat(left.out()).isEmpty();
         assertThat(left.exit()).isEqualTo(1);
     }
 
     @Test
-    void variables_that_the_topology_does_not_have_and_conditions_that_are_none_end_the_run() throws IOException {
+    void rejects_undeclared_variables_and_non_boolean_conditions() throws IOException {
         Left left = here.play("""
                 run "unknown" {
                   variables { wrokers = 2 }
@@ -96,7 +96,7 @@ class TestFilesTest {
     }
 
     @Test
-    void only_the_files_asked_for_are_played() throws IOException {
+    void runs_only_the_selected_files() throws IOException {
         here.write("one.skeptest.hcl", QUICK)
                 .write("tests/two.skeptest.hcl", QUICK)
                 .write("other/three.skeptest.hcl", QUICK);
@@ -110,12 +110,12 @@ class TestFilesTest {
         Left missing = here.type("test", "-filter=two.skeptest.hcl");
         assertThat(missing.err())
                 .contains(
-                        "There is no test file two.skeptest.hcl. There are: one.skeptest.hcl, tests/two.skeptest.hcl.");
+                        "Test file two.skeptest.hcl was not found. " + "Available test files: one.skeptest.hcl, tests/two.skeptest.hcl.");
         assertThat(missing.exit()).isEqualTo(1);
     }
 
     @Test
-    void a_folder_without_tests_passes() {
+    void a_directory_without_tests_passes() {
         Left left = here.type("test");
 
         assertThat(left.out().strip()).isEqualTo("Success! 0 passed, 0 failed.");
@@ -123,7 +123,7 @@ class TestFilesTest {
     }
 
     @Test
-    void tests_are_no_part_of_the_topology() throws IOException {
+    void test_files_are_not_part_of_the_topology() throws IOException {
         here.write("one.skeptest.hcl", QUICK);
 
         assertThat(here.type("validate", "-var=key=k").err()).isEmpty();
@@ -131,7 +131,7 @@ class TestFilesTest {
     }
 
     @Test
-    void validate_checks_how_tests_are_written_and_their_names() throws IOException {
+    void validate_checks_the_syntax_and_references_of_tests() throws IOException {
         here.write("tests/one.skeptest.hcl", """
                 variables { kye = "k" }
                 run "wrong" {
@@ -147,9 +147,9 @@ class TestFilesTest {
                         "on tests/one.skeptest.hcl line 1, in variables:",
                         "There is no variable named \"kye\".",
                         "run \"wrong\" has no attribute \"comand\".",
-                        "The topology has no var.wrokers.",
+                        "The topology does not declare var.wrokers.",
                         "Did you mean \"var.workers\"?")
-                .doesNotContain("no host.none");
+                .doesNotContain("not declare host.none");
         assertThat(left.exit()).isEqualTo(1);
         assertThat(here.type("validate", "-var=key=k", "-no-tests").exit()).isZero();
         assertThat(here.type("validate", "-var=key=k", "-test-directory=other").exit())
@@ -157,7 +157,7 @@ class TestFilesTest {
     }
 
     @Test
-    void fmt_lays_out_tests() throws IOException {
+    void fmt_formats_test_files() throws IOException {
         here.write("one.skeptest.hcl", "variables{key=\"k\"}\n")
                 .write("tests/two.skeptest.hcl", "run \"x\" {\ncommand=plan\n}\n");
 
@@ -196,7 +196,7 @@ class TestFilesTest {
     }
 
     @Test
-    void a_program_is_told_in_lines_of_json() throws IOException {
+    void reports_results_as_json_lines() throws IOException {
         here.write("tests/one.skeptest.hcl", QUICK + """
                 run "wrong" {
                   assert {
@@ -227,7 +227,7 @@ class TestFilesTest {
     }
 
     @Test
-    void a_build_server_is_told_in_junits_xml() throws IOException {
+    void writes_a_junit_xml_report() throws IOException {
         here.write("tests/one.skeptest.hcl", QUICK + """
                 run "wrong" {
                   assert {
@@ -255,7 +255,7 @@ class TestFilesTest {
     }
 
     @Test
-    void what_is_guarded_against_destruction_is_taken_down_with_the_test() throws IOException {
+    void teardown_ignores_prevent_destroy() throws IOException {
         here.write("guarded.hcl", """
                 network "front" {
                   lifecycle { prevent_destroy = true }
@@ -269,7 +269,7 @@ class TestFilesTest {
     }
 
     @Test
-    void what_the_topology_imports_is_made() throws IOException {
+    void creates_imported_resources_instead_of_importing_them() throws IOException {
         here.write("imported.hcl", """
                 network "front" {}
                 import {
@@ -292,7 +292,7 @@ class TestFilesTest {
     }
 
     @Test
-    void image_archives_are_taken_as_made_and_no_program_is_started() throws IOException {
+    void stubs_image_archives_without_running_their_build_commands() throws IOException {
         here.write("archive.hcl", """
                 archive "small" {
                   file  = "images/small.tar"

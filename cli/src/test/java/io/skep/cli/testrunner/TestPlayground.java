@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A topology's folder with test files in it, and skep to play them. */
+/** A topology directory in which tests can write test files and run skep. */
 final class TestPlayground {
 
-    /** Two hosts of a real driver that nobody could reach. */
+    /** A topology with two hosts that use a real driver but have unreachable addresses. */
     static final String CLUSTER = """
             variable "workers" {
               type    = number
@@ -81,7 +81,7 @@ final class TestPlayground {
         return this;
     }
 
-    /** Plays one test file of this text, with a value for the variable that has none. */
+    /** Writes a test file with the given content and runs it. Sets the one variable that has no default. */
     Left play(String text) throws IOException {
         write("tests/one.skeptest.hcl", "variables { key = \"hush-hush\" }\n" + text);
         return skep.type("test");

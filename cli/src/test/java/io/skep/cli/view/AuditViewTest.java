@@ -24,29 +24,29 @@ class AuditViewTest {
     private static final Audited SILENT = new Audited("beta", Optional.empty(), "connection refused");
 
     @Test
-    void each_host_has_a_table_and_its_sum() {
+    void renders_a_table_and_totals_for_each_host() {
         AuditView text = new AuditView(List.of(ALPHA, SILENT), false);
 
         assertThat(text.text()).isEqualTo("""
-                ITEM  VERDICT  WANTED  WHY
-                2.2   pass     Apart   icc is false
-                7.5   fail     Locked  autolock is off
+                CONTROL  RESULT  TITLE   REASON
+                2.2      pass    Apart   icc is false
+                7.5      fail    Locked  autolock is off
                 alpha: 1 pass, 1 fail, 0 not applicable, 0 by hand
 
-                Error: beta: it is not reached: connection refused.""");
+                Error: beta is unreachable: connection refused.""");
         assertThat(text.passes()).isFalse();
     }
 
     @Test
-    void what_passes_may_be_left_out_and_is_counted_all_the_same() {
+    void hides_passing_controls_on_request_but_still_counts_them() {
         assertThat(new AuditView(List.of(ALPHA), true).text()).isEqualTo("""
-                ITEM  VERDICT  WANTED  WHY
-                7.5   fail     Locked  autolock is off
+                CONTROL  RESULT  TITLE   REASON
+                7.5      fail    Locked  autolock is off
                 alpha: 1 pass, 1 fail, 0 not applicable, 0 by hand""");
     }
 
     @Test
-    void only_a_host_that_was_reached_and_fails_nothing_passes() {
+    void passes_only_if_every_host_is_reachable_and_has_no_failures() {
         HostAudit good = new HostAudit(List.of(new HostAudit.Line(new CisControl("2.2", "Apart", "icc", _ -> PASS), PASS)));
         Audited gamma = new Audited("gamma", Optional.of(good), "");
 
@@ -56,13 +56,13 @@ class AuditViewTest {
     }
 
     @Test
-    void a_topology_without_hosts_yet_says_so() {
+    void reports_that_no_hosts_exist_yet() {
         assertThat(new AuditView(List.of(), false).text())
-                .isEqualTo("Nothing was judged: no host of the topology exists yet.");
+                .isEqualTo("Nothing to audit. No host in this topology has been created yet.");
     }
 
     @Test
-    void programs_read_the_same_as_json() {
+    void renders_the_results_as_json() {
         assertThat(new AuditView(List.of(ALPHA, SILENT), false).json())
                 .contains("\"benchmark\":\"CIS Docker Benchmark 1.6\"")
                 .contains(

@@ -36,7 +36,7 @@ class DoctorViewTest {
             List.of());
 
     @Test
-    void hosts_ports_and_findings_stand_below_each_other() {
+    void renders_hosts_then_ports_then_findings() {
         assertThat(TOLD.text()).isEqualTo("""
                 HOST  ENGINE  SWARM   KERNEL  FREE     CLOCK  MTU
                 a     28.5.2  active  6.1     2000 MB  -9 s   1500
@@ -51,13 +51,13 @@ class DoctorViewTest {
     }
 
     @Test
-    void where_nothing_is_found_all_is_well() {
+    void reports_that_no_problems_were_found() {
         assertThat(new DoctorView(new TreeMap<>(), List.of(), List.of(), List.of(), List.of()).text())
-                .endsWith("All is well.");
+                .endsWith("No problems found.");
     }
 
     @Test
-    void programs_read_the_same_as_json() {
+    void renders_the_results_as_json() {
         assertThat(TOLD.json())
                 .contains("{\"from\":\"a\",\"to\":\"b\",\"port\":7946,\"protocol\":\"udp\",\"state\":\"blocked\"}")
                 .contains("{\"severity\":\"error\",\"check\":\"port\",\"host\":\"b\"")

@@ -2,22 +2,25 @@ package io.skep.cli.view.diff;
 
 import java.util.List;
 
-/** A line of a change, or a nest of lines, before it is laid out. Signs are {@code + ~ -} or a blank. */
+/**
+ * A line, or a nested group of lines, of a diff before it is rendered. A symbol is {@code +}, {@code ~}, {@code -} or
+ * blank.
+ */
 public sealed interface DiffRow {
 
-    /** {@code ~ replicas = 3 -> 1}; without a name an element of a list. */
+    /** A single-line value, such as {@code ~ replicas = 3 -> 1}. A list element has an empty name. */
     record Leaf(String sign, String name, String text, boolean replaces) implements DiffRow {}
 
-    /** {@code ~ update = { ... }}; without a name an element of a list. */
+    /** A value that contains further rows, such as {@code ~ update = { ... }}. A list element has an empty name. */
     record Nest(String sign, String name, String open, List<DiffRow> rows, String close, boolean replaces) implements DiffRow {
         public Nest {
             rows = List.copyOf(rows);
         }
     }
 
-    /** A line of a text with several lines. */
+    /** One line of a multi-line string. */
     record Line(String sign, String text) implements DiffRow {}
 
-    /** How many things beside these stay as they are and are not shown. */
+    /** A placeholder for unchanged attributes or elements that are not shown. */
     record Hidden(int count, String what) implements DiffRow {}
 }

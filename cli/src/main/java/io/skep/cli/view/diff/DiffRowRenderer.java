@@ -4,7 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ControlCharacters;
 import java.util.List;
 
-/** Lays rows out: signs in a column of their own, names padded so that the {@code =} stand below each other. */
+/** Renders diff rows with the symbols in their own column and the {@code =} signs aligned. */
 public final class DiffRowRenderer {
     private static final int STEP = 4;
 
@@ -16,7 +16,10 @@ public final class DiffRowRenderer {
         this.out = out;
     }
 
-    /** Writes rows whose sign stands in the given column, counted from 0; without signs, the names stand one further. */
+    /**
+     * Writes rows with their symbols in the given zero-based column. A row without a symbol starts one column further
+     * right.
+     */
     public void write(List<DiffRow> rows, int column) {
         int width = 0;
         for (DiffRow row : rows) {

@@ -9,11 +9,14 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Makes rows of values: one value that comes or goes as a whole, or two that are compared. */
+/** Builds diff rows, either for a value that is added or removed as a whole or for two values that are compared. */
 public final class DiffRows {
     private DiffRows() {}
 
-    /** Everything in the entries under one sign; {@code -} adds {@code -> null}. An empty list or map says nothing. */
+    /**
+     * Returns a row for each entry, all with the same symbol. The symbol {@code -} appends {@code -> null}. Empty lists
+     * and maps are omitted.
+     */
     public static List<DiffRow> whole(String sign, Entries entries) {
         List<DiffRow> rows = new ArrayList<>();
         entries.entries().forEach((key, value) -> {
@@ -24,7 +27,7 @@ public final class DiffRows {
         return rows;
     }
 
-    /** One value under one sign. */
+    /** Returns the row for one value with the given symbol. */
     static DiffRow whole(String sign, String name, Value value, boolean replaces) {
         String gone = sign.equals("-") && !name.isEmpty() ? " -> null" : "";
         if (ValueLayout.fitsOneLine(value)) {
@@ -37,11 +40,11 @@ public final class DiffRows {
             case Value.Items _, Value.Unique _ ->
                 new DiffRow.Nest(sign, name, "[", elements(sign, value), "]" + gone, replaces);
             case Value.Numeric _, Value.Bool _, Value.Nothing _, Value.Later _, Value.Secret _, Value.Masked _ ->
-                throw new IllegalStateException("a scalar fits on one line");
+                throw new IllegalStateException("a scalar value must fit on one line");
         };
     }
 
-    /** Two values of one attribute that differ. */
+    /** Returns the row for an attribute whose value changes. */
     public static DiffRow changed(String name, Value before, Value after, boolean replaces) {
         if (before instanceof Value.Nothing) {
             return whole("+", name, after, replaces);

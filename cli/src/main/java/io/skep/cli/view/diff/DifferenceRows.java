@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Gathers differences by the path they lie on: {@code update.delay} and {@code update.order} under one {@code update}. */
+/**
+ * Groups differences into nested rows by attribute path. For example, {@code update.delay} and {@code update.order}
+ * appear under one {@code update}.
+ */
 public final class DifferenceRows {
     private static final Pattern SEGMENT = Pattern.compile("\\[\"((?:[^\"\\\\]|\\\\.)*)\"]|\\[(\\d+)]|\\.?([^.\\[]+)");
 
@@ -21,7 +24,7 @@ public final class DifferenceRows {
 
     private DifferenceRows() {}
 
-    /** The rows of all differences, and how many attributes of {@code after} are not among them. */
+    /** Returns the rows for all differences, plus a count of the unchanged attributes of {@code after}. */
     public static List<DiffRow> of(List<Difference> differences, Entries after) {
         DifferenceRows root = new DifferenceRows();
         for (Difference each : differences) {

@@ -4,21 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** The shortest way from one sequence to another: what stays, what goes, what comes. For lines and for list elements. */
+/** Computes a minimal diff between two sequences, such as the lines of two strings or the elements of two lists. */
 final class LineDiff {
     private LineDiff() {}
 
-    /** The lines of one text, unsigned. */
+    /** Returns the lines of a string as unchanged rows. */
     static List<DiffRow> same(String text) {
         return text.lines().<DiffRow>map(line -> new DiffRow.Line(" ", line)).toList();
     }
 
-    /** The lines of two texts, each with its sign. */
+    /** Returns the line-by-line diff of two strings. */
     static List<DiffRow> lines(String before, String after) {
         return of(before.lines().toList(), after.lines().toList(), DiffRow.Line::new);
     }
 
-    /** Any two sequences; {@code row} gets the sign, a blank for what stays. */
+    /**
+     * Returns the diff of two sequences. {@code row} receives the symbol of each element, which is a space if the
+     * element is unchanged.
+     */
     static <T> List<DiffRow> of(List<T> before, List<T> after, BiFunction<String, T, DiffRow> row) {
         int[][] common = commonLengths(before, after);
         List<DiffRow> rows = new ArrayList<>();
@@ -39,7 +42,7 @@ final class LineDiff {
         return rows;
     }
 
-    /** For each pair of tails, the length of their longest common subsequence. */
+    /** Returns the length of the longest common subsequence for each pair of suffixes. */
     private static <T> int[][] commonLengths(List<T> before, List<T> after) {
         int[][] common = new int[before.size() + 1][after.size() + 1];
         for (int old = before.size() - 1; old >= 0; old--) {

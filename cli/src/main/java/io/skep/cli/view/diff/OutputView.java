@@ -4,18 +4,18 @@ import io.skep.cli.terminal.AnsiStyle;
 import io.skep.plans.text.value.Value;
 import java.util.SortedMap;
 
-/** Outputs and other settled values for people, without signs. */
+/** Renders outputs and other known values without diff symbols. */
 public final class OutputView {
     private OutputView() {}
 
-    /** {@code name = value}, one below the other. */
+    /** Renders each output as {@code name = value}, starting on a new line. */
     public static String all(SortedMap<String, Value> outputs) {
         StringBuilder out = new StringBuilder();
         new DiffRowRenderer(AnsiStyle.PLAIN, out).write(DiffRows.whole("", new Value.Entries(outputs)), -1);
         return out.toString();
     }
 
-    /** One value. */
+    /** Renders one value on a single line. */
     public static String one(Value value) {
         return ValueLayout.line(value);
     }

@@ -4,7 +4,7 @@ import io.skep.cli.terminal.AnsiStyle;
 import java.util.Arrays;
 import java.util.List;
 
-/** Shows two texts that have the same number of lines as a difference that {@code patch} understands. */
+/** Renders a unified diff, as accepted by {@code patch}, of two texts that have the same number of lines. */
 public final class UnifiedDiff {
     private static final int CONTEXT = 3;
 
@@ -19,17 +19,17 @@ public final class UnifiedDiff {
         this.paint = paint;
     }
 
-    /** What changes from one text to the other; empty where nothing does. */
+    /** Returns the diff, or an empty string if the texts are equal. */
     public static String of(String name, String before, String after, AnsiStyle paint) {
         UnifiedDiff diff = new UnifiedDiff(lines(before), lines(after), paint);
         if (diff.before.size() != diff.after.size()) {
-            throw new IllegalArgumentException("only lines may change, not how many there are");
+            throw new IllegalArgumentException("both texts must have the same number of lines");
         }
         diff.hunks();
         return diff.out.isEmpty() ? "" : "--- old/" + name + "\n+++ new/" + name + "\n" + diff.out;
     }
 
-    /** The lines with their line breaks. */
+    /** Splits text into lines and keeps the line terminators. */
     private static List<String> lines(String text) {
         return text.isEmpty()
                 ? List.of()
@@ -54,7 +54,10 @@ public final class UnifiedDiff {
         }
     }
 
-    /** The last changed line that is so near to the one before that their contexts touch. */
+    /**
+     * Returns the last changed line of the hunk that starts at {@code first}. Changes share a hunk if their context
+     * lines touch.
+     */
     private int lastOfHunk(int first) {
         int last = first;
         for (int line = first + 1; line < before.size() && line <= last + 2 * CONTEXT + 1; line++) {

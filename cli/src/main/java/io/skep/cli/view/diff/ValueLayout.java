@@ -7,18 +7,18 @@ import io.skep.plans.text.value.Value.Unique;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.List;
 
-/** How much room values take: what is read best on one line, and what is a list. */
+/** Decides whether a value is rendered on one line or on several, and treats lists and sets alike. */
 final class ValueLayout {
     private static final int WIDEST_LIST = 60;
 
     private ValueLayout() {}
 
-    /** The value on one line; a set looks like a list, as it does in the topology. */
+    /** Renders a value on one line. A set is rendered as a list, as it is written in the topology. */
     static String line(Value value) {
         return value instanceof Unique ? ValuePrinter.line(new Items(elements(value))) : ValuePrinter.line(value);
     }
 
-    /** The elements of a list or set; empty for any other value. */
+    /** Returns the elements of a list or set, or an empty list for any other value. */
     static List<Value> elements(Value value) {
         return switch (value) {
             case Items(List<Value> items) -> items;
@@ -33,7 +33,7 @@ final class ValueLayout {
         return value instanceof Items || value instanceof Unique;
     }
 
-    /** Whether a value says nothing: null, an empty list, an empty map. */
+    /** Returns whether a value is null, an empty list or an empty map. */
     static boolean isEmpty(Value value) {
         return switch (value) {
             case Value.Nothing _ -> true;
@@ -43,7 +43,7 @@ final class ValueLayout {
         };
     }
 
-    /** Whether a value is best read on one line: scalars, and short lists of them. */
+    /** Returns whether a value should be rendered on one line, which is true for scalars and short lists of scalars. */
     static boolean fitsOneLine(Value value) {
         return switch (value) {
             case Value.Text(String text) -> !text.contains("\n");

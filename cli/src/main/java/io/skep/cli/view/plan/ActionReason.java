@@ -7,11 +7,14 @@ import io.skep.plans.resource.Address;
 import java.util.Map;
 import java.util.Optional;
 
-/** Why a plan changes a resource, in the words that Terraform's JSON has for it. */
+/** Maps a planned change to the action and reason identifiers of Terraform's JSON formats. */
 public final class ActionReason {
     private ActionReason() {}
 
-    /** The action in the stream of lines; what only moves or is only taken up is told too. */
+    /**
+     * Returns the {@code action} for the JSON lines output. A resource that is only moved or imported has an action
+     * too.
+     */
     public static String action(Change change, Plan plan) {
         if (!(change instanceof Change.NoOp)) {
             return JsonFragments.action(change);
@@ -21,7 +24,9 @@ public final class ActionReason {
         return plan.terms().moves().containsKey(change.address()) ? "move" : "noop";
     }
 
-    /** The {@code action_reason} of the document; empty where the change speaks for itself. */
+    /**
+     * Returns the {@code action_reason} for the plan document, or an empty string if the change needs no explanation.
+     */
     static String inDocument(Change change, Plan plan) {
         return switch (change) {
             case Change.Replace replace ->
@@ -35,7 +40,7 @@ public final class ActionReason {
         };
     }
 
-    /** The {@code reason} in the stream of lines. */
+    /** Returns the {@code reason} for the JSON lines output. */
     public static String inStream(Change change, Plan plan) {
         return switch (inDocument(change, plan)) {
             case "replace_because_cannot_update" -> "cannot_update";
@@ -61,7 +66,10 @@ public final class ActionReason {
         return kindOfKey(address) == '"' ? "delete_because_each_key" : "delete_because_count_index";
     }
 
-    /** A quotation mark for {@code for_each}, a zero for {@code count}, a blank for neither. */
+    /**
+     * Returns {@code '"'} for a {@code for_each} key, {@code '0'} for a {@code count} index, and a space if there is no
+     * key.
+     */
     private static char kindOfKey(Address address) {
         return address.key().map(key -> key.startsWith("\"") ? '"' : '0').orElse(' ');
     }

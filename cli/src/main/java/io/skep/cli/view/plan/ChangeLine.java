@@ -9,7 +9,7 @@ import io.skep.plans.resource.Address;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One change on one line: its sign, its address, and what of it changes or why. */
+/** Renders a change on one line: its symbol, its address, and the changed attributes or the reason for the change. */
 final class ChangeLine {
     private static final int NAMES = 6;
 
@@ -48,7 +48,7 @@ final class ChangeLine {
     private static String note(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "";
-            case Change.Create create -> create.resumed() ? "exists already" : "";
+            case Change.Create create -> create.resumed() ? "already exists" : "";
             case Change.Update update -> names(update.differences());
             case Change.Replace replace ->
                 switch (replace.cause()) {

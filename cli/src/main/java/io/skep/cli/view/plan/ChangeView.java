@@ -11,7 +11,7 @@ import io.skep.plans.core.plan.PlanMetadata;
 import io.skep.plans.resource.Address;
 import java.util.List;
 
-/** One change as a block of text: what becomes of the resource and why, then its attributes. */
+/** Renders a change in full: a comment that states the action and its reason, followed by the attribute diff. */
 final class ChangeView {
     private static final int ATTRIBUTES = 6;
 
@@ -25,7 +25,7 @@ final class ChangeView {
         this.out = out;
     }
 
-    /** What the plan will do. */
+    /** Writes a planned change. */
     void planned(Change change) {
         switch (change) {
             case Change.NoOp _ -> untouched(change);
@@ -54,12 +54,12 @@ final class ChangeView {
         }
     }
 
-    /** What has happened behind skep's back. */
+    /** Writes a change that was made outside of skep. */
     void drifted(Change change) {
         switch (change) {
             case Change.NoOp _ -> {}
             case Change.Create create -> {
-                head(change, "has appeared", "");
+                head(change, "has been created", "");
                 body(change, DiffRows.whole("+", create.after()));
             }
             case Change.Update update -> {
@@ -75,7 +75,7 @@ final class ChangeView {
                 body(change, DiffRows.whole("-", delete.before()));
             }
             case Change.Forget forget -> {
-                head(change, "is gone", forget.reason());
+                head(change, "no longer exists", forget.reason());
                 out.append('\n');
             }
         }
@@ -88,7 +88,7 @@ final class ChangeView {
         };
     }
 
-    /** Where it comes from, where the plan does not make it. */
+    /** Writes the previous address of a moved resource, or the ID of an imported one. */
     private void origin(Change change) {
         Address from = terms.moves().get(change.address());
         if (from != null) {
@@ -104,7 +104,7 @@ final class ChangeView {
         }
     }
 
-    /** What is only moved or taken up. */
+    /** Writes a resource that is only moved or imported. */
     private void untouched(Change change) {
         Address from = terms.moves().get(change.address());
         if (from != null) {

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The {@code checks} of a plan document: conditions of resources and check blocks, with what is known of them. */
+/**
+ * Builds the {@code checks} array of a plan document: resource conditions and check blocks, each with its status so
+ * far.
+ */
 final class ChecksJson {
     private ChecksJson() {}
 

@@ -5,12 +5,12 @@ import io.skep.cli.terminal.JsonWriter;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** What hosts cost a month before and after a plan, for programs: the exact amounts. */
+/** Converts the monthly cost of the hosts before and after a plan to JSON. Amounts are not rounded. */
 public final class CostJson {
 
     private CostJson() {}
 
-    /** The object that stands under {@code costs}. */
+    /** Returns the value of the {@code costs} field. */
     public static JsonWriter.Fields of(FleetCost cost) {
         List<JsonWriter.Fields> kinds = cost.kinds().stream().map(CostJson::kind).toList();
         List<JsonWriter.Fields> unpriced = cost.unpriced().entrySet().stream()

@@ -9,16 +9,19 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What hosts cost before and after a plan, for people: a line for each kind, the sum, and who is not in it. Pure. */
+/**
+ * Renders the cost of the hosts before and after a plan: a row for each kind of host, the total, and the hosts that
+ * have no price. Has no side effects.
+ */
 public final class CostView {
 
     private static final int MOST_NAMED = 10;
 
     private CostView() {}
 
-    /** The whole text, ending with a line feed. */
+    /** Returns the full cost estimate, ending with a newline. */
     public static String of(FleetCost cost, AnsiStyle paint) {
-        Table lines = new Table("HOSTS", "NOW", "THEN", "COST NOW", "COST THEN");
+        Table lines = new Table("HOSTS", "BEFORE", "AFTER", "COST BEFORE", "COST AFTER");
         int now = 0;
         int then = 0;
         for (FleetCost.Kind kind : cost.kinds()) {
@@ -26,16 +29,14 @@ public final class CostView {
             then += kind.after();
             row(lines, kind.price().kind(), kind.before(), kind.after(), kind.costBefore(), kind.costAfter());
         }
-        row(lines, "in all", now, then, cost.before(), cost.after());
-        String head = "Cost of the hosts in " + cost.prices().currency() + " a month, by "
-                + cost.prices().file() + ":";
+        row(lines, "total", now, then, cost.before(), cost.after());
+        String head = "Monthly host cost in " + cost.prices().currency() + ", based on " + cost.prices().file() + ":";
         return "\n" + paint.bold(head) + "\n\n" + lines.text().indent(2) + unpriced(cost.unpriced());
     }
 
-    /** The sums on one line. */
+    /** Returns the totals on one line. */
     public static String brief(FleetCost cost) {
-        return "Cost of the hosts in " + cost.prices().currency() + " a month: " + amount(cost.before()) + " now, "
-                + amount(cost.after()) + " then";
+        return "Monthly host cost in " + cost.prices().currency() + ": " + amount(cost.before()) + " before, " + amount(cost.after()) + " after";
     }
 
     private static void row(Table lines, String kind, int now, int then, BigDecimal costNow, BigDecimal costThen) {
@@ -51,8 +52,7 @@ public final class CostView {
                 .map(host -> host.getKey() + " (" + host.getValue() + ")")
                 .toList();
         int more = hosts.size() - named.size();
-        return "\nNot in it, for want of a price: " + String.join(", ", named)
-                + (more == 0 ? "" : " and " + more + " more") + ".\n";
+        return "\nNot included because no price is listed: " + String.join(", ", named) + (more == 0 ? "" : " and " + more + " more") + ".\n";
     }
 
     private static String amount(BigDecimal exact) {

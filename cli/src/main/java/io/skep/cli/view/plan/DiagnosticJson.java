@@ -6,7 +6,7 @@ import io.skep.plans.hcl.diagnostic.Severity;
 import io.skep.plans.hcl.diagnostic.Sources;
 import java.util.List;
 
-/** All diagnostics as one JSON document in the shape of {@code terraform validate -json}. */
+/** Renders diagnostics as one JSON document in the format of {@code terraform validate -json}. */
 public final class DiagnosticJson {
     private DiagnosticJson() {}
 

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The pieces that the line stream and the plan document have in common, named as Terraform names them. */
+/** Builds the JSON fragments that the JSON lines output and the plan document share. Names follow Terraform's. */
 public final class JsonFragments {
     private JsonFragments() {}
 
-    /** {@code create}, {@code update}, {@code replace}, {@code delete}, {@code remove} or {@code noop}. */
+    /** Returns {@code create}, {@code update}, {@code replace}, {@code delete}, {@code remove} or {@code noop}. */
     public static String action(Change change) {
         return switch (change) {
             case Change.NoOp _ -> "noop";
@@ -33,7 +33,7 @@ public final class JsonFragments {
         };
     }
 
-    /** The same as the list of acts that the plan document has. */
+    /** Returns the {@code actions} list of a change for the plan document. */
     static List<String> actions(Change change) {
         return switch (change) {
             case Change.NoOp _ -> List.of("no-op");
@@ -57,7 +57,7 @@ public final class JsonFragments {
                 .with("resource_key", key(address));
     }
 
-    /** A string for an instance of {@code for_each}, a number for one of {@code count}, else null. */
+    /** Returns the instance key: a string for {@code for_each}, a number for {@code count}, and otherwise null. */
     static @Nullable Object key(Address address) {
         Optional<String> key = address.key();
         if (key.isEmpty()) {
@@ -87,19 +87,19 @@ public final class JsonFragments {
         };
     }
 
-    /** Why, in words; empty where the change speaks for itself. */
+    /** Returns the human-readable reason for a change, or an empty string if the change needs no explanation. */
     public static String reason(Change change) {
         return switch (change) {
             case Change.Delete delete -> delete.reason();
             case Change.Forget forget -> forget.reason();
             case Change.Create create ->
-                create.resumed() ? "it exists already, at least in part; skep completes its setup" : "";
+                create.resumed() ? "it already exists, at least in part; skep will finish setting it up" : "";
             case Change.Replace replace ->
                 switch (replace.cause()) {
                     case DIFFERENCES, NEEDS ->
                         "cannot be changed in place: " + String.join(", ", replacing(replace.differences()));
-                    case REQUESTED -> "-replace asks for it";
-                    case TRIGGERED -> "something in replace_triggered_by changes";
+                    case REQUESTED -> "it was requested with -replace";
+                    case TRIGGERED -> "a dependency in replace_triggered_by changes";
                 };
             case Change.NoOp _, Change.Update _ -> "";
         };

@@ -7,13 +7,17 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What a plan makes of one output.
+ * The planned change to one output.
  *
  * @param action {@code no-op}, {@code create}, {@code update} or {@code delete}
  */
 record OutputChange(String name, String action, Value before, Value after) {
 
-    /** Those of the plan's outputs, then of the ones that go; {@code known} are the outputs after the last apply. */
+    /**
+     * Returns the changes to the plan's outputs, followed by the outputs that are removed.
+     *
+     * @param known the outputs after the last apply
+     */
     static List<OutputChange> of(Plan plan, SortedMap<String, Value> known) {
         List<OutputChange> changes = new ArrayList<>();
         OutputComparison same = new OutputComparison(plan.lineage());

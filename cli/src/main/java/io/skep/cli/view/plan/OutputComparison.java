@@ -9,11 +9,14 @@ import io.skep.plans.text.value.Value.Secret;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
-/** Compares outputs of a state with those of a plan. Secrets, of which a state knows only the digest, are compared by it. */
+/**
+ * Compares the outputs in a state with those in a plan. Secrets are compared by digest, because the state stores only
+ * their digests.
+ */
 final class OutputComparison {
     private final SecretDigest digests;
 
-    /** @param lineage of the state that the plan was made from */
+    /** @param lineage the lineage of the state that the plan was created from */
     OutputComparison(String lineage) {
         this.digests = new SecretDigest(lineage);
     }

@@ -3,7 +3,7 @@ package io.skep.cli.view.plan;
 import io.skep.plans.core.model.Change;
 import java.util.List;
 
-/** The changes of a plan counted by kind, for plans too long to read. */
+/** Renders the number of changes in each resource group, for plans that are too long to read in full. */
 final class PlanCounts {
     private PlanCounts() {}
 

@@ -1,13 +1,13 @@
 package io.skep.cli.view.plan;
 
-/** How much of a plan a person is shown. */
+/** The level of detail in which a plan is rendered. */
 public enum PlanDetail {
     /** Every change with its attributes. */
     FULL,
-    /** A line for each change, with the names of the attributes that change. */
+    /** One line for each change, with the names of the changed attributes. */
     CONCISE,
-    /** A line for each change, below what it stands on. */
+    /** One line for each change, nested under the resource that it depends on. */
     TREE,
-    /** How many of each kind, and what is destroyed. */
+    /** The number of changes in each resource group, and the resources to destroy. */
     SUMMARY
 }

@@ -15,21 +15,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A plan or a state as one JSON document in the shape of Terraform's, so that tools that judge plans read it. */
+/** Renders a plan or a state as one JSON document in Terraform's format, so that existing policy tools can read it. */
 public final class PlanJson {
     private final String version;
 
-    /** @param version skep's own */
+    /** @param version the skep version */
     public PlanJson(String version) {
         this.version = version;
     }
 
-    /** The document of {@code show -json FILE}; {@code prior} is the state where it still is the one planned from. */
+    /**
+     * Returns the output of {@code skep show -json FILE}.
+     *
+     * @param prior the state, if it is still the one that the plan was created from
+     */
     public String plan(Plan plan, Optional<State> prior) {
         return JsonWriter.text(planDocument(plan, prior));
     }
 
-    /** The same as an object, to be part of another. */
+    /** Returns the plan document as an object that can be embedded in another document. */
     public JsonWriter.Fields planDocument(Plan plan, Optional<State> prior) {
         JsonWriter.Fields document = JsonWriter.object()
                 .with("format_version", "1.2")
@@ -53,12 +57,12 @@ public final class PlanJson {
         return document.with("applyable", !plan.empty()).with("complete", true).with("errored", false);
     }
 
-    /** The document of {@code show -json}. */
+    /** Returns the output of {@code skep show -json}. */
     public String state(State state) {
         return JsonWriter.text(stateDocument(state));
     }
 
-    /** The same as an object, to be part of another. */
+    /** Returns the state document as an object that can be embedded in another document. */
     public JsonWriter.Fields stateDocument(State state) {
         List<JsonWriter.Fields> resources =
                 state.resources().values().stream().map(PlanJson::recorded).toList();
@@ -74,7 +78,7 @@ public final class PlanJson {
                 .with("root_module", JsonWriter.object().with("resources", resources));
     }
 
-    /** Outputs by name, each with its value and whether it is sensitive. */
+    /** Returns the outputs by name, each with its value and whether it is sensitive. */
     public static JsonWriter.Fields outputs(SortedMap<String, Value> outputs) {
         JsonWriter.Fields fields = JsonWriter.object();
         outputs.forEach((name, value) -> fields.with(name, output(value)));
@@ -163,7 +167,7 @@ public final class PlanJson {
         return fields;
     }
 
-    /** What becomes of each output, as the stream of lines tells it. */
+    /** Returns the planned action for each output, for the JSON lines output. */
     public static JsonWriter.Fields outputActions(Plan plan, SortedMap<String, Value> known) {
         JsonWriter.Fields fields = JsonWriter.object();
         OutputChange.of(plan, known)

@@ -10,13 +10,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values for {@link io.skep.cli.terminal.JsonWriter}, in the three shapes in which Terraform's plan format tells them: what is known, where
- * something is not known yet, where something is secret. A secret's content is in none of them; there it is null.
+ * Converts values for {@link io.skep.cli.terminal.JsonWriter} into the three forms of Terraform's plan format: the
+ * known values, a mask of the unknown values, and a mask of the sensitive values. No form contains the content of a
+ * secret, which is written as null.
  */
 public final class PlanJsonValues {
     private PlanJsonValues() {}
 
-    /** What is known; null for what is secret or not known yet. */
+    /**
+     * Returns the known parts of a value. Sensitive and unknown values become null, except that unknown map entries are
+     * omitted.
+     */
     public static @Nullable Object known(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text;
@@ -41,12 +45,12 @@ public final class PlanJsonValues {
         };
     }
 
-    /** True, or an object or list with true at the places that are known only after apply; false or empty elsewhere. */
+    /** Returns a mask that is true wherever the value is known only after apply, and false or empty elsewhere. */
     public static Object unknown(Value value) {
         return marked(value, Value.Later.class::isInstance);
     }
 
-    /** True, or an object or list with true at the places that are secret; false or empty elsewhere. */
+    /** Returns a mask that is true wherever the value is sensitive, and false or empty elsewhere. */
     public static Object sensitive(Value value) {
         return marked(value, each -> each instanceof Value.Secret || each instanceof Value.Masked);
     }

@@ -4,10 +4,13 @@ import io.skep.plans.core.model.Change;
 import io.skep.plans.core.plan.Plan;
 import java.util.List;
 
-/** How many resources a plan adds, changes, destroys and forgets. One that is made anew is both added and destroyed. */
+/**
+ * The number of resources that a plan adds, changes, destroys, forgets and imports. A replaced resource counts as both
+ * added and destroyed.
+ */
 public record PlanSummary(int add, int change, int destroy, int forget, int imports) {
 
-    /** Counts the changes of a plan and what it takes up. */
+    /** Counts the changes and imports of a plan. */
     public static PlanSummary of(Plan plan) {
         PlanSummary changes = of(plan.changes());
         return new PlanSummary(
@@ -39,13 +42,13 @@ public record PlanSummary(int add, int change, int destroy, int forget, int impo
         return new PlanSummary(add, change, destroy, forget, 0);
     }
 
-    /** {@code 3 to add, 1 to change, 0 to destroy}. */
+    /** Returns the summary of a plan, such as {@code 3 to add, 1 to change, 0 to destroy}. */
     public String text() {
         return imported(" to import") + add + " to add, " + change + " to change, " + destroy + " to destroy"
                 + forgotten(" to forget");
     }
 
-    /** {@code 3 added, 1 changed, 0 destroyed}, once it is done. */
+    /** Returns the summary of a completed apply, such as {@code 3 added, 1 changed, 0 destroyed}. */
     public String done() {
         return imported(" imported") + add + " added, " + change + " changed, " + destroy + " destroyed"
                 + forgotten(" forgotten");

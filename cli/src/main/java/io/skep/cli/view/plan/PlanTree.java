@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The changes of a plan as a tree: each below the last of those it needs that changes too, an engine below its host for
- * instance. What is destroyed is not in it.
+ * Renders the changes of a plan as a tree. Each change appears under one of its dependencies that also changes, such as
+ * an engine under its host. Resources to destroy are not included.
  */
 final class PlanTree {
     private final AnsiStyle paint;
@@ -51,7 +51,10 @@ final class PlanTree {
                 .forEach(group -> group.forEach(change -> branch(change.address(), "", "")));
     }
 
-    /** The nearest that changes: what has the same name under another kind, else the last of the others. */
+    /**
+     * Returns the changing dependency to nest a resource under: one with the same name and a different kind, or
+     * otherwise the last one.
+     */
     private Optional<Address> parent(Address address, Plan plan) {
         SortedSet<Address> needs = Optional.ofNullable(plan.wanted().get(address))
                 .map(Resource::needs)

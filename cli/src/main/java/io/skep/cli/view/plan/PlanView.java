@@ -17,8 +17,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A plan for people: what changed behind skep's back, what will be done and why, in the order of what stands on what,
- * with what is destroyed last. Pure; the same plan always gives the same text.
+ * Renders a plan as text: first the drift, then the planned actions and their reasons in dependency order, with the
+ * resources to destroy last. Has no side effects, and the same plan always produces the same text.
  */
 public final class PlanView {
     private static final String NOTHING_TO_DO = "No changes. The cluster matches the topology.";
@@ -39,20 +39,20 @@ public final class PlanView {
     }
 
     /**
-     * The whole text, ending with a line feed.
+     * Renders a plan in full detail, ending with a newline.
      *
-     * @param known the outputs after the last apply, to say which of them will change
+     * @param known the outputs after the last apply, used to show which outputs will change
      */
     public static String of(Plan plan, SortedMap<String, Value> known, AnsiStyle paint) {
         return of(plan, known, paint, PlanDetail.FULL);
     }
 
-    /** The same in another view. */
+    /** Renders a plan at the given level of detail, ending with a newline. */
     public static String of(Plan plan, SortedMap<String, Value> known, AnsiStyle paint, PlanDetail view) {
         return new PlanView(paint, view, plan.terms()).write(plan, known);
     }
 
-    /** Whether the plan neither does anything nor changes an output. */
+    /** Returns whether the plan has no actions and changes no outputs. */
     public static boolean sameAsBefore(Plan plan, SortedMap<String, Value> known) {
         return plan.empty() && new OutputComparison(plan.lineage()).all(known, plan.outputs());
     }
@@ -64,11 +64,11 @@ public final class PlanView {
             out.append(paint.bold(paint.green(NOTHING_TO_DO))).append('\n');
         } else if (plan.terms().mode() == PlanOptions.Mode.REFRESH_ONLY) {
             actions(plan);
-            out.append(paint.bold("This plan changes nothing."))
-                    .append(" Apply records what was seen, so that it is what skep goes by from then on.\n");
+            out.append(paint.bold("This is a refresh-only plan, so no resources will change."))
+                    .append(" Applying it saves the refreshed values to the state.\n");
         } else {
             legend(plan.changes());
-            out.append("skep will do this:\n\n");
+            out.append("skep will perform the following actions:\n\n");
             actions(plan);
             out.append(paint.bold("Plan: ")).append(PlanSummary.of(plan).text()).append(".\n");
         }
@@ -100,14 +100,14 @@ public final class PlanView {
         if (used.isEmpty()) {
             return;
         }
-        out.append("The signs in this plan:\n");
+        out.append("Resource actions are indicated with the following symbols:\n");
         List.of(
                         "+ create",
                         "~ update in place",
                         "- destroy",
-                        "-/+ destroy and create anew",
-                        "+/- create anew and destroy",
-                        ". leave as it is")
+                        "-/+ destroy and then create replacement",
+                        "+/- create replacement and then destroy",
+                        ". remove from the state without destroying")
                 .forEach(line -> {
                     String sign = line.substring(0, line.indexOf(' '));
                     if (used.contains(sign)) {
@@ -161,7 +161,7 @@ public final class PlanView {
         return change instanceof Change.Delete || change instanceof Change.Forget;
     }
 
-    /** What is done, moved or taken up. */
+    /** Returns the changes to show: those that have an action, and those that are moved or imported. */
     private List<Change> acting(List<Change> planned) {
         return planned.stream()
                 .filter(change -> !(change instanceof Change.NoOp)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The headings under which a plan is read: what others stand on comes first. */
+/** The headings under which a plan lists its changes, with dependencies before their dependents. */
 enum ResourceGroup {
     ARCHIVES("Image archives"),
     HOSTS("Hosts"),
@@ -26,7 +26,7 @@ enum ResourceGroup {
         return title;
     }
 
-    /** The changes under their headings; a heading without changes is absent. */
+    /** Groups changes by heading. Headings without changes are omitted. */
     static SortedMap<ResourceGroup, List<Change>> sorted(List<Change> changes) {
         SortedMap<ResourceGroup, List<Change>> groups = new TreeMap<>();
         for (ResourceGroup group : values()) {

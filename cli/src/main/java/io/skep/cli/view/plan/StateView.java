@@ -9,22 +9,24 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import java.util.stream.Collectors;
 
-/** What the state records, for people. Secrets are not in it, and later values are what they became. */
+/**
+ * Renders the state as text. The state contains no secrets, and deferred values appear as the values they resolved to.
+ */
 public final class StateView {
     private StateView() {}
 
-    /** Everything, in the order of addresses. */
+    /** Renders all resources in address order, followed by the outputs. */
     public static String of(State state, AnsiStyle paint) {
         String resources =
                 state.resources().values().stream().map(each -> of(each, paint)).collect(Collectors.joining("\n"));
         String outputs = state.outputs().isEmpty() ? "" : "\nOutputs:\n\n" + OutputView.all(state.outputs());
-        return resources.isEmpty() && outputs.isEmpty() ? "Nothing is there.\n" : resources + outputs;
+        return resources.isEmpty() && outputs.isEmpty() ? "The state is empty.\n" : resources + outputs;
     }
 
-    /** One resource: what was asked for, then what was learned. */
+    /** Renders one resource: its configured attributes, followed by its outputs. */
     public static String of(ResourceState recorded, AnsiStyle paint) {
         StringBuilder out = new StringBuilder();
-        String unfinished = recorded.pending() ? " (a change was begun and not finished)" : "";
+        String unfinished = recorded.pending() ? " (has an unfinished change)" : "";
         out.append(paint.bold("# " + ControlCharacters.escapeName(recorded.address()) + unfinished))
                 .append('\n');
         out.append(recorded.address().kind())

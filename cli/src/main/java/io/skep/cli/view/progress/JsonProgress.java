@@ -25,8 +25,9 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * What {@code -json} prints: one JSON object a line, with Terraform's message types and keys. Progress of a resource
- * is told when one of its steps begins, says something or ends, and every ten seconds besides.
+ * Prints the {@code -json} output: one JSON object per line, with Terraform's message types and keys. The progress of a
+ * resource is printed when one of its steps starts, logs a line or ends, and at least every ten seconds while a step
+ * runs.
  */
 public final class JsonProgress implements ProgressDisplay {
     private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -42,7 +43,7 @@ public final class JsonProgress implements ProgressDisplay {
         this.clock = clock;
     }
 
-    /** The first line of every stream. */
+    /** Prints the version message, which is the first line of every stream. */
     public synchronized void version(String version) {
         print(
                 "info",
@@ -51,12 +52,12 @@ public final class JsonProgress implements ProgressDisplay {
                 JsonWriter.object().with("skep", version).with("ui", "1.2"));
     }
 
-    /** One diagnostic, with its line of the file where that is given. */
+    /** Prints a diagnostic, with a source snippet if one is available. */
     public synchronized void diagnostic(Diagnostic diagnostic, Sources sources) {
         diagnostic(diagnostic, sources, JsonWriter.object());
     }
 
-    /** The same of something in a run of a test. */
+    /** Prints a diagnostic with extra fields that identify the test file and run. */
     public synchronized void diagnostic(Diagnostic diagnostic, Sources sources, JsonWriter.Fields where) {
         boolean error = diagnostic.severity() == Severity.ERROR;
         JsonWriter.Fields more = JsonWriter.object().with("diagnostic", JsonFragments.diagnostic(diagnostic, sources));
@@ -64,12 +65,16 @@ public final class JsonProgress implements ProgressDisplay {
         print(error ? "error" : "warn", (error ? "Error: " : "Warning: ") + diagnostic.summary(), "diagnostic", more);
     }
 
-    /** A line of another type, with these fields behind those that all have. */
+    /** Prints a message of any type. The given fields follow the common ones. */
     public synchronized void line(String message, String type, JsonWriter.Fields more) {
         print("info", message, type, more);
     }
 
-    /** Drift, changes, their summary, and what becomes of the outputs, which are {@code known} as they were after the last apply. */
+    /**
+     * Prints the drift, the planned changes, their summary and the output changes.
+     *
+     * @param known the outputs after the last apply
+     */
     public synchronized void plan(Plan plan, SortedMap<String, Value> known) {
         plan.drift().forEach(change -> change("resource_drift", "Drift detected", change, plan));
         for (Change change : plan.changes()) {
@@ -86,16 +91,16 @@ public final class JsonProgress implements ProgressDisplay {
         }
     }
 
-    /** Prints nothing; the events that follow name the actions of this plan. */
+    /** Remembers the action of each resource in the plan for later events. Prints nothing. */
     public synchronized void begins(Plan plan) {
         plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp))
                 .forEach(change -> actions.put(change.address(), JsonFragments.action(change)));
     }
 
-    /** What an apply has done in all. */
+    /** Prints the summary of a completed apply. */
     public synchronized void applied(PlanSummary summary, String operation) {
-        summary("Apply complete: " + summary.done(), summary, operation);
+        summary("Apply complete! Resources: " + summary.done(), summary, operation);
     }
 
     public synchronized void outputs(SortedMap<String, Value> outputs) {
@@ -122,13 +127,13 @@ public final class JsonProgress implements ProgressDisplay {
             case Event.LookStarted(Address address) ->
                 print(
                         "info",
-                        address + ": looking",
+                        address + ": Refreshing state...",
                         "refresh_start",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
             case Event.LookEnded(Address address, Duration _) ->
                 print(
                         "info",
-                        address + ": looked at",
+                        address + ": Refresh complete",
                         "refresh_complete",
                         hook(JsonWriter.object().with("resource", JsonFragments.resource(address))));
             case Event.StepStarted(String _, Step step) -> started(step);
@@ -143,7 +148,7 @@ public final class JsonProgress implements ProgressDisplay {
                         JsonWriter.object().with("step", step.title()));
             case Event.Settled(Address address, String _) ->
                 act("info", "apply_complete", address, "done", JsonWriter.object());
-            case Event.Stopping(int left) -> print("warn", "stopping, running steps: " + left, "log", JsonWriter.object());
+            case Event.Stopping(int left) -> print("warn", "Stopping. Steps still running: " + left, "log", JsonWriter.object());
         }
     }
 
@@ -160,7 +165,7 @@ public final class JsonProgress implements ProgressDisplay {
 
     private void started(Step step) {
         if (begun.putIfAbsent(step.address(), clock.instant()) == null) {
-            act("info", "apply_start", step.address(), "begun", JsonWriter.object());
+            act("info", "apply_start", step.address(), "started", JsonWriter.object());
         }
         progress(step, "started", step.title());
     }

@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Progress in a terminal: one line for each running step, redrawn below everything that is finished. Line wrapping is
- * off while these lines are drawn, so that each stays one row however narrow the window is or becomes.
+ * Shows progress in an interactive terminal: one line for each running step, redrawn below the finished output. Line
+ * wrapping is disabled while these lines are drawn, so that each occupies one row even if the window is narrow or
+ * resized.
  */
 public final class LiveProgress implements ProgressDisplay {
     private static final int MOST_ROWS = 16;

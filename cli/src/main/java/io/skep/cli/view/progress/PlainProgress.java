@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Progress as plain lines, for pipes, logs and terminals that cannot do more. Says something at least every ten seconds. */
+/**
+ * Shows progress as plain lines, for pipes, logs and terminals without cursor movement. Prints a line at least every
+ * ten seconds while work is in progress.
+ */
 public final class PlainProgress implements ProgressDisplay {
     private static final Duration SILENCE = Duration.ofSeconds(10);
 

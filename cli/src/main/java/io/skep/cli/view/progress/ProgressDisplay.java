@@ -6,18 +6,20 @@ import java.io.PrintWriter;
 import java.time.InstantSource;
 
 /**
- * Shows what happens while skep looks and works. Told of events by any thread. Everything else that a command prints
- * while one is open goes through {@link #say}, so that it does not land in the middle of a line being redrawn.
+ * Shows the progress of a refresh or an apply. Events may arrive from any thread.
+ *
+ * <p>While a display is open, a command must print everything through {@link #say}, so that its output does not end up
+ * in a line that is being redrawn.
  */
 public interface ProgressDisplay extends EventListener, AutoCloseable {
 
-    /** Prints finished text; it may have several lines. */
+    /** Prints permanent text, which may span several lines. */
     void say(String text);
 
-    /** Shows that time passes; called several times a second by a {@link Ticker}. */
+    /** Updates the elapsed times. A {@link Ticker} calls this periodically. */
     void tick();
 
-    /** Ends the redrawing; nothing is shown afterwards. */
+    /** Stops redrawing. Nothing is shown afterward. */
     @Override
     void close();
 

@@ -12,10 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is going on at this moment, gathered from events. Guarded by the screen that owns it. */
+/**
+ * Tracks the running steps and refreshes from their events. Not thread-safe: the display that owns it must synchronize
+ * access.
+ */
 final class RunningSteps {
 
-    /** A step that runs; {@code said} is the last line it told, empty at first. */
+    /**
+     * A running step.
+     *
+     * @param said the last line that the step logged, initially empty
+     */
     record Act(Step step, Instant since, Instant shown, String said) {
         Act saying(String line) {
             return new Act(step, since, shown, line);
@@ -47,12 +54,12 @@ final class RunningSteps {
         }
     }
 
-    /** The running steps, the longest running first. */
+    /** Returns the running steps, oldest first. */
     List<Act> acts() {
         return new ArrayList<>(acts.values());
     }
 
-    /** The steps of which nothing was shown for so long; they count as shown now. */
+    /** Returns the steps that have not been shown for the given interval, and marks them as shown. */
     List<Act> overdue(Duration silence, Instant now) {
         List<Act> overdue = new ArrayList<>();
         acts.replaceAll((_, act) -> {
@@ -69,17 +76,20 @@ final class RunningSteps {
         return looksBegun > looksEnded;
     }
 
-    /** {@code Looking at 11 resources, 4 done}, while looks are under way. */
+    /** Returns the progress of a running refresh, such as {@code Refreshing 11 resources, 4 done [3s]}. */
     String lookingLine(Instant now) {
-        return "Looking at " + things(looksBegun) + ", " + looksEnded + " done [" + DurationFormat.soFar(lookedFor(now)) + "]";
+        return "Refreshing " + things(looksBegun) + ", " + looksEnded + " done [" + DurationFormat.soFar(lookedFor(now)) + "]";
     }
 
-    /** {@code Looked at 11 resources in 1.2s}, once and only after looks were made. */
+    /**
+     * Returns the summary of a finished refresh, such as {@code Refreshed 11 resources in 1.2s.}, and resets the
+     * counters. Returns empty if nothing was refreshed or the refresh is still running.
+     */
     Optional<String> lookedLine(Instant now) {
         if (looksEnded == 0 || looking()) {
             return Optional.empty();
         }
-        String line = "Looked at " + things(looksEnded) + " in " + DurationFormat.inAll(lookedFor(now)) + ".";
+        String line = "Refreshed " + things(looksEnded) + " in " + DurationFormat.inAll(lookedFor(now)) + ".";
         looksBegun = 0;
         looksEnded = 0;
         lookingSince = Optional.empty();

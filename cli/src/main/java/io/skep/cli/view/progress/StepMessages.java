@@ -9,7 +9,7 @@ import io.skep.plans.core.runtime.Event;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The sentences about steps, the same in a terminal and in a pipe. */
+/** Formats the messages about steps that the live and plain displays share. */
 final class StepMessages {
     private final AnsiStyle paint;
 
@@ -26,7 +26,10 @@ final class StepMessages {
         return subject(act.step()) + act.step().title() + " ... [" + DurationFormat.soFar(elapsed) + " elapsed]" + said;
     }
 
-    /** What a step says that must stay on the screen; its other lines are progress, of which only the last is shown. */
+    /**
+     * Returns a step's output line if it is a warning or a note, which must stay on screen. Other lines are progress,
+     * of which only the latest is shown.
+     */
     Optional<String> lasting(Event.StepLine event) {
         String line = TextSanitizer.line(event.line());
         if (line.startsWith("warning: ")) {
@@ -47,9 +50,8 @@ final class StepMessages {
     }
 
     String stopping(Event.Stopping event) {
-        String running = event.running() == 1 ? "The running step is" : "The " + event.running() + " running steps are";
-        return paint.bold("Stopping.") + " " + running + " finished first, and no new one is begun. Waiting ends now."
-                + " To break them off too, press Ctrl-C again.";
+        String running = event.running() == 1 ? "1 running step" : event.running() + " running steps";
+        return paint.bold("Stopping.") + " Waiting for " + running + " to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.";
     }
 
     private String subject(Step step) {

@@ -2,7 +2,7 @@ package io.skep.cli.view.progress;
 
 import java.time.Duration;
 
-/** Calls {@link ProgressDisplay#tick} until it is closed, from a thread that does not keep the JVM alive. */
+/** Calls {@link ProgressDisplay#tick} periodically from a daemon thread until it is closed. */
 public final class Ticker implements AutoCloseable {
     private final Thread thread;
 

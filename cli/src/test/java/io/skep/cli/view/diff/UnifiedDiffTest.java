@@ -17,19 +17,19 @@ class UnifiedDiffTest {
     private Path folder;
 
     @Test
-    void the_same_text_shows_nothing() {
+    void equal_texts_produce_an_empty_diff() {
         assertThat(UnifiedDiff.of("x", "a\n", "a\n", AnsiStyle.PLAIN)).isEmpty();
         assertThat(UnifiedDiff.of("x", "", "", AnsiStyle.PLAIN)).isEmpty();
     }
 
     @Test
-    void three_lines_around_a_change_are_shown() {
+    void shows_three_lines_of_context() {
         assertThat(UnifiedDiff.of("x", "1\n2\n3\n4\n5\n6\n7\n8\n9\n", "1\n2\n3\n4\nfive\n6\n7\n8\n9\n", AnsiStyle.PLAIN))
                 .isEqualTo("--- old/x\n+++ new/x\n@@ -2,7 +2,7 @@\n 2\n 3\n 4\n-5\n+five\n 6\n 7\n 8\n");
     }
 
     @Test
-    void a_missing_last_line_break_is_told() {
+    void marks_a_missing_final_newline() {
         assertThat(UnifiedDiff.of("x", "a=1", "a = 1", AnsiStyle.PLAIN)).isEqualTo("""
                         --- old/x
                         +++ new/x
@@ -42,13 +42,13 @@ class UnifiedDiffTest {
     }
 
     @Test
-    void texts_of_different_numbers_of_lines_are_a_mistake() {
+    void rejects_texts_with_different_line_counts() {
         assertThatThrownBy(() -> UnifiedDiff.of("x", "a\n", "a\nb\n", AnsiStyle.PLAIN))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void patch_makes_the_new_text_of_the_old_one() throws IOException, InterruptedException {
+    void applying_the_diff_produces_the_new_text() throws IOException, InterruptedException {
         Random random = new Random(3);
         for (int round = 0; round < 20; round++) {
             StringBuilder before = new StringBuilder();
@@ -66,7 +66,7 @@ class UnifiedDiffTest {
         }
     }
 
-    /** What git's own patching makes of it; git comes with every checkout. */
+    /** Applies the diff with {@code git apply}, because git is available wherever the repository is checked out. */
     private String patched(String before, String difference) throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("x"), before);
         if (difference.isEmpty()) {

@@ -15,7 +15,7 @@ class PlanJsonTest {
     private final PlanJson json = new PlanJson("0.1.0");
 
     @Test
-    void a_plan_has_the_shape_of_terraforms() {
+    void renders_a_plan_in_terraforms_format() {
         Plan plan = Sample.plan(
                 List.of(),
                 Sample.outputs("ip", Sample.LATER),
@@ -38,7 +38,7 @@ class PlanJsonTest {
     }
 
     @Test
-    void a_replacement_is_a_delete_and_a_create_with_its_paths() {
+    void renders_a_replacement_as_delete_and_create_with_its_paths() {
         Plan plan = Sample.plan(new Change.Replace(
                 Address.parse("host.w[1]"),
                 Sample.entries("name", Values.text("a")),

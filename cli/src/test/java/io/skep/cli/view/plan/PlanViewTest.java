@@ -25,24 +25,24 @@ import org.junit.jupiter.api.Test;
 
 class PlanViewTest {
     @Test
-    void an_empty_plan_says_that_all_is_as_asked() {
+    void an_empty_plan_reports_no_changes() {
         Plan empty = plan(new Change.NoOp(Address.parse("host.web")));
 
         assertThat(shown(empty)).isEqualTo("No changes. The cluster matches the topology.\n");
     }
 
     @Test
-    void what_is_made_is_shown_with_every_attribute_in_the_order_of_what_stands_on_what() {
+    void shows_created_resources_with_all_attributes_in_dependency_order() {
         Plan plan = plan(
                 Sample.create("engine.web", entries("version", text("20.10"), "address", LATER)),
                 Sample.create("host.web", entries("name", text("web"), "password", SECRET)),
                 Sample.create("service.redis", SERVICE));
 
         assertThat(shown(plan)).isEqualTo("""
-                        The signs in this plan:
+                        Resource actions are indicated with the following symbols:
                            + create
 
-                        skep will do this:
+                        skep will perform the following actions:
 
                         Hosts
 
@@ -78,7 +78,7 @@ class PlanViewTest {
     }
 
     @Test
-    void an_update_shows_only_what_differs_and_counts_the_rest() {
+    void an_update_shows_changed_attributes_and_counts_the_rest() {
         Plan plan = plan(update(
                 "service.redis",
                 SERVICE,
@@ -88,10 +88,10 @@ class PlanViewTest {
                 difference("labels[\"a.b\"]", Value.NOTHING, text("c"))));
 
         assertThat(shown(plan)).isEqualTo("""
-                        The signs in this plan:
+                        Resource actions are indicated with the following symbols:
                            ~ update in place
 
-                        skep will do this:
+                        skep will perform the following actions:
 
                         Services
 
@@ -120,7 +120,7 @@ class PlanViewTest {
                 entries("name", text("echo")),
                 List.of(new Difference("name", text("e"), text("echo"), true))));
 
-        assertThat(shown(plan)).contains(" -/+ destroy and create anew\n", """
+        assertThat(shown(plan)).contains(" -/+ destroy and then create replacement\n", """
                   # host.worker["echo"] must be replaced
                 -/+ host "worker" {
                       ~ name = "e" -> "echo" # forces replacement
@@ -131,7 +131,7 @@ class PlanViewTest {
     }
 
     @Test
-    void what_is_destroyed_comes_last_with_its_reason_and_services_before_hosts() {
+    void lists_destroyed_resources_last_with_reasons_in_reverse_dependency_order() {
         Plan plan = plan(
                 new Change.Delete(
                         Address.parse("host.echo"), entries("name", text("echo")), "it is not in the topology"),
@@ -161,7 +161,7 @@ class PlanViewTest {
     }
 
     @Test
-    void drift_is_told_before_the_plan() {
+    void shows_drift_before_the_plan() {
         Plan plan = plan(
                 List.of(
                         update("service.redis", SERVICE, SERVICE, difference("replicas", number(4), number(7))),
@@ -186,15 +186,15 @@ class PlanViewTest {
     }
 
     @Test
-    void creating_what_exists_says_so_without_claiming_an_earlier_run() {
+    void explains_that_a_resource_to_create_already_exists() {
         Plan plan = plan(new Change.Create(Address.parse("host.web"), entries(), true));
 
         assertThat(shown(plan))
-                .contains("  # (because it exists already, at least in part; skep completes its setup)\n");
+                .contains("  # (because it already exists, at least in part; skep will finish setting it up)\n");
     }
 
     @Test
-    void long_lists_and_texts_are_compared_element_by_element() {
+    void diffs_long_lists_and_strings_element_by_element() {
         List<String> before = List.of("one-quite-long-word", "two-quite-long-words", "three-quite-long-words");
         List<String> after = List.of("one-quite-long-word", "three-quite-long-words", "four-quite-long-words");
         Plan plan = plan(update(
@@ -220,7 +220,7 @@ class PlanViewTest {
     }
 
     @Test
-    void outputs_that_change_are_listed() {
+    void lists_changed_outputs() {
         Plan plan = plan(List.of(), outputs("manager", LATER, "same", text("x")));
 
         assertThat(PlanView.of(plan, outputs("old", text("y"), "same", text("x")), AnsiStyle.PLAIN))
@@ -233,7 +233,7 @@ class PlanViewTest {
     }
 
     @Test
-    void a_secret_is_shown_in_no_shape() {
+    void never_shows_a_secret() {
         Plan plan = plan(update(
                 "service.redis",
                 entries("env", entries("PASSWORD", SECRET)),
@@ -245,7 +245,7 @@ class PlanViewTest {
     }
 
     @Test
-    void colours_are_added_without_changing_the_words() {
+    void color_does_not_change_the_text() {
         Plan plan = plan(Sample.create("service.redis", SERVICE));
 
         String coloured = PlanView.of(plan, new TreeMap<>(), AnsiStyle.COLOURED);

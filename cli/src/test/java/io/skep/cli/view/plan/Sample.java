@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Plans and steps for tests of what is shown. */
+/** Builds sample plans and steps for tests of the views. */
 public final class Sample {
     static final Value LATER = new Value.Later(
             new Value.Source("host.web.address", Entries.NONE),

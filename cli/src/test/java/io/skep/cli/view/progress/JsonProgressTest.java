@@ -29,7 +29,7 @@ class JsonProgressTest {
     private final JsonProgress lines = new JsonProgress(new PrintWriter(shown), () -> now);
 
     @Test
-    void the_first_line_tells_the_version() {
+    void the_first_line_reports_the_version() {
         lines.version("0.1.0");
 
         assertThat(shown).hasToString("""
@@ -39,7 +39,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void a_plan_is_drift_then_changes_then_a_summary() {
+    void prints_drift_then_changes_then_a_summary() {
         Change change = Sample.create("host.w[\"a\"]", Sample.entries());
         lines.plan(
                 Sample.plan(
@@ -58,7 +58,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void a_resource_starts_once_progresses_and_completes() {
+    void prints_start_progress_and_completion_of_a_resource() {
         Step step = Sample.step("host.w[\"a\"]", "Make host a");
         lines.on(new Event.StepStarted("1", step));
         now = now.plusSeconds(11);
@@ -77,7 +77,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void a_failed_step_is_an_error_line() {
+    void prints_a_failed_step_as_an_error() {
         lines.on(new Event.StepFailed("1", Sample.step("host.web", "Make host web"), "no route", Duration.ZERO));
 
         assertThat(shown.toString()).startsWith("{\"@level\":\"error\",\"@message\":\"host.web: no route\"");
@@ -85,7 +85,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void looks_are_refreshes() {
+    void prints_refresh_events() {
         lines.on(new Event.LookStarted(Address.parse("host.web")));
         lines.on(new Event.LookEnded(Address.parse("host.web"), Duration.ZERO));
 
@@ -95,7 +95,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void a_diagnostic_has_its_range_and_its_line() {
+    void a_diagnostic_includes_its_range_and_snippet() {
         SourceFile source = new SourceFile("main.hcl", "a = 1\nb = var.n\n");
         Diagnostic diagnostic = Diagnostic.error("Wrong value", "It is too big.", source.range(10, 15))
                 .withValues(List.of(new DiagnosticValue("var.n", "9")))
@@ -111,7 +111,7 @@ class JsonProgressTest {
     }
 
     @Test
-    void a_secret_output_is_named_but_not_told() {
+    void omits_the_value_of_a_sensitive_output() {
         lines.outputs(Sample.outputs("open", Values.text("x"), "shut", Sample.SECRET));
 
         assertThat(bodies().getFirst())
@@ -119,7 +119,7 @@ class JsonProgressTest {
                         + "\"shut\":{\"sensitive\":true,\"value\":null}}}");
     }
 
-    /** Each line from its type on. */
+    /** Returns each printed line, starting at its {@code type} field. */
     private List<String> bodies() {
         return shown.toString()
                 .lines()

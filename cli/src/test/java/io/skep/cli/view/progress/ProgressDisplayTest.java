@@ -24,7 +24,7 @@ class ProgressDisplayTest {
     private final InstantSource clock = () -> now;
 
     @Test
-    void a_pipe_gets_one_line_when_a_step_begins_and_one_when_it_ends() {
+    void plain_output_has_one_line_when_a_step_starts_and_one_when_it_ends() {
         ProgressDisplay screen = plain();
         screen.on(new Event.StepStarted("1", INSTALL));
         screen.on(new Event.StepLine("1", INSTALL, "Unpacking"));
@@ -37,7 +37,7 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void warnings_and_notes_of_a_step_are_never_dropped_as_progress_is() {
+    void always_prints_warnings_and_notes_of_a_step() {
         ProgressDisplay screen = plain();
 
         screen.on(new Event.StepLine("1", INSTALL, "warning: no ip_vs"));
@@ -47,7 +47,7 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void a_pipe_gets_a_sign_of_life_every_ten_seconds() {
+    void plain_output_has_a_heartbeat_every_ten_seconds() {
         ProgressDisplay screen = plain();
         screen.on(new Event.StepStarted("1", INSTALL));
         for (int second = 1; second <= 25; second++) {
@@ -66,7 +66,7 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void long_looking_is_shown_too() {
+    void shows_the_progress_of_a_slow_refresh() {
         ProgressDisplay screen = plain();
         screen.on(new Event.LookStarted(WEB));
         screen.on(new Event.LookStarted(Address.parse("engine.web")));
@@ -77,8 +77,8 @@ class ProgressDisplayTest {
         screen.say("No changes.");
 
         assertThat(shown).hasToString("""
-                Looking at 2 resources, 1 done [11s]
-                Looked at 2 resources in 11s.
+                Refreshing 2 resources, 1 done [11s]
+                Refreshed 2 resources in 11s.
                 No changes.
                 """);
     }
@@ -96,18 +96,17 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void stopping_tells_how_to_break_off() {
+    void stopping_explains_how_to_abort() {
         ProgressDisplay screen = plain();
         screen.on(new Event.Stopping(2));
 
         assertThat(shown)
                 .hasToString(
-                        "Stopping. The 2 running steps are finished first, and no new one is begun. Waiting ends now."
-                                + " To break them off too, press Ctrl-C again.\n");
+                        "Stopping. Waiting for 2 running steps to finish. " + "No new steps will start, and steps that are only waiting are canceled. " + "Press Ctrl-C again to abort the running steps.\n");
     }
 
     @Test
-    void a_terminal_shows_running_steps_below_what_is_finished_and_redraws_them() {
+    void a_terminal_redraws_running_steps_below_the_finished_output() {
         ProgressDisplay screen = live();
         screen.on(new Event.StepStarted("1", INSTALL));
         screen.on(new Event.StepStarted("2", Sample.step("host.web", "Make host web")));
@@ -129,7 +128,7 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void a_terminal_never_shows_more_rows_than_a_small_window_has() {
+    void a_terminal_limits_the_number_of_live_rows() {
         ProgressDisplay screen = live();
         for (int index = 0; index < 40; index++) {
             screen.on(new Event.StepStarted("" + index, Sample.step("host.h" + index, "Make host")));
@@ -142,7 +141,7 @@ class ProgressDisplayTest {
     }
 
     @Test
-    void what_a_host_prints_cannot_move_the_cursor() {
+    void host_output_cannot_move_the_cursor() {
         ProgressDisplay screen = live();
         screen.on(new Event.StepStarted("1", INSTALL));
         screen.on(new Event.StepLine("1", INSTALL, "10%\r55%\u001b[2J\u0007 unpacking"));
@@ -159,7 +158,7 @@ class ProgressDisplayTest {
         return new LiveProgress(new PrintWriter(shown), AnsiStyle.PLAIN, clock);
     }
 
-    /** What was written since the last call, with escapes made visible. */
+    /** Returns the output since the last call, with escape characters made visible. */
     private String frame() {
         String frame = shown.toString().replace("\r", "").replace("\u001b", "^");
         shown.getBuffer().setLength(0);
