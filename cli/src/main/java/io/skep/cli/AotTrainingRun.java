@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs, in one JVM, the commands that people type most. The build starts this while it makes an ahead-of-time cache,
- * so that the cache knows the classes of those commands. All classes of a cache are loaded at each start, needed or not;
- * so there is one for each of the commands that should answer at once, and one for all others. Nothing here touches a
- * real host.
+ * Runs the most common commands in one JVM. The build starts this class while it creates an ahead-of-time cache, so
+ * that the cache contains the classes of those commands.
+ *
+ * <p>The JVM loads every class in a cache at startup, needed or not. Each command that must respond immediately
+ * therefore has its own cache, and all other commands share one. No real host is contacted.
  */
 final class AotTrainingRun {
     private static final String SIMULATED = """
@@ -45,8 +46,10 @@ final class AotTrainingRun {
     private AotTrainingRun() {}
 
     /**
-     * The arguments: for which cache ({@code version}, {@code validate} or {@code skep}), skep's own folder, where the
-     * examples are, and an empty one to work in.
+     * Runs the commands for one cache.
+     *
+     * @param arguments the cache name ({@code version}, {@code validate} or {@code skep}), skep's home directory, which
+     *     contains the examples, and an empty working directory
      */
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[1]);

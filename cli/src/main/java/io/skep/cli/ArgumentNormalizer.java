@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes one spelling out of the two that people type: {@code -auto-approve} (Terraform's) becomes
- * {@code --auto-approve}. One-letter options, negative numbers and everything after a lone {@code --} stay as they are.
+ * Converts Terraform-style flags such as {@code -auto-approve} to the form that picocli expects, {@code
+ * --auto-approve}. Single-letter options, negative numbers and everything after {@code --} are left unchanged.
  */
 final class ArgumentNormalizer {
     private ArgumentNormalizer() {}

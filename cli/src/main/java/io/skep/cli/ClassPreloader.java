@@ -2,12 +2,15 @@ package io.skep.cli;
 
 import io.skep.plans.core.format.Sha256;
 
-/** Loads, beside the work, what every topology needs and what takes long to load: the security providers (10 ms). */
+/** Loads the security providers on a background thread. Every topology needs them, and loading them takes 10 ms. */
 final class ClassPreloader {
     private ClassPreloader() {}
 
-    /** Begins, and comes back at once; whoever needs them sooner waits as ever. */
+    /**
+     * Starts loading and returns immediately. A thread that needs the providers earlier blocks on class loading as
+     * usual.
+     */
     static void begin() {
-        Thread.ofPlatform().daemon().name("head start").start(() -> Sha256.hex(new byte[0]));
+        Thread.ofPlatform().daemon().name("class preloader").start(() -> Sha256.hex(new byte[0]));
     }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Builds and runs the picocli command line with no more subcommands than the words typed need. */
+/** Builds and runs the picocli command line, creating only the subcommands that the arguments need. */
 public final class CommandLines {
     private final CommandContext around;
     private final PrintWriter out;
@@ -27,7 +27,9 @@ public final class CommandLines {
         this.err = EscapingWriter.unescaped(around.err());
     }
 
-    /** Runs what was typed, in the normal spelling of {@link ArgumentNormalizer}, and answers the exit code's number. */
+    /**
+     * Runs a command and returns its exit code. The arguments must have been normalized by {@link ArgumentNormalizer}.
+     */
     int run(List<String> typed) {
         List<String> arguments = helped(typed);
         Optional<String> command = commandIn(arguments);
@@ -46,12 +48,12 @@ public final class CommandLines {
         try {
             return skep.execute(arguments.toArray(String[]::new));
         } catch (Error fault) {
-            // picocli hands over exceptions only.
+            // picocli passes only exceptions to the handler, not errors.
             return ExceptionHandler.fault(fault, err);
         }
     }
 
-    /** {@code help plan}, as people type it for other tools, is {@code plan --help}. */
+    /** Rewrites {@code help plan}, which other tools accept, to {@code plan --help}. */
     private static List<String> helped(List<String> typed) {
         int place = placeOfCommand(typed);
         if (place < 0 || !typed.get(place).equals("help")) {
@@ -81,13 +83,13 @@ public final class CommandLines {
                 .setExecutionExceptionHandler(new ExceptionHandler());
     }
 
-    /** The first word that is neither an option of {@link SkepCommand} nor its value. */
+    /** Returns the first argument that is neither an option of {@link SkepCommand} nor the value of one. */
     private static Optional<String> commandIn(List<String> arguments) {
         int place = placeOfCommand(arguments);
         return place < 0 ? Optional.empty() : Optional.of(arguments.get(place));
     }
 
-    /** Where the command stands among the words; -1 where none does. */
+    /** Returns the index of the command name in the arguments, or -1 if there is none. */
     static int placeOfCommand(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i);
@@ -108,7 +110,7 @@ public final class CommandLines {
                                 .map(word -> "Did you mean \"" + word + "\"?"))
                         .map(advice -> " " + advice)
                         .orElse(""));
-        err.println("To see all commands: skep --help");
+        err.println("To see all commands, run `skep --help`.");
         err.flush();
         return ExitCode.FAILED.number();
     }
@@ -124,7 +126,7 @@ public final class CommandLines {
         if (advice.isEmpty()) {
             UnmatchedArgumentException.printSuggestions(problem, err);
         }
-        err.println("To see its options: " + command.getCommandSpec().qualifiedName() + " --help");
+        err.println("To see the available options, run `" + command.getCommandSpec().qualifiedName() + " --help`.");
         err.flush();
         return ExitCode.FAILED.number();
     }

@@ -6,20 +6,24 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Words that stand in the environment instead of being typed: {@code SKEP_CLI_ARGS} for every command, {@code SKEP_CLI_ARGS_plan} for one,
- * as Terraform has them. They come right after the command, so that what is typed counts after them.
+ * Adds arguments from the environment, as Terraform does: {@code SKEP_CLI_ARGS} applies to every command, and {@code
+ * SKEP_CLI_ARGS_plan} to one. They are inserted directly after the command name, so arguments on the command line take
+ * precedence.
  */
 final class EnvironmentArguments {
     private static final String VARIABLE = "SKEP_CLI_ARGS";
 
-    /** A word is of parts, some in quotes: -var='name=two words'. */
+    /** Matches one argument, parts of which may be quoted: {@code -var='name=two words'}. */
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']|\"[^\"]*\"|'[^']*')+");
 
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
 
     private EnvironmentArguments() {}
 
-    /** The words typed and those of the environment, in the normal spelling of {@link ArgumentNormalizer}. */
+    /**
+     * Returns the arguments with those from the environment inserted. The inserted ones are normalized by {@link
+     * ArgumentNormalizer}.
+     */
     static List<String> with(List<String> arguments, Map<String, String> environment) {
         int place = CommandLines.placeOfCommand(arguments);
         if (place < 0) {

@@ -17,7 +17,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
-/** Turns whatever a command threw into words for people and an {@link ExitCode}: the one place where that is done. */
+/**
+ * Converts an exception thrown by a command to an error message and an {@link ExitCode}. This is the only class that
+ * does so.
+ */
 final class ExceptionHandler implements IExecutionExceptionHandler {
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult typed) {
@@ -36,7 +39,7 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
         return ExitCode.PARTIAL.number();
     }
 
-    /** Tells of a failure and answers the exit code's number. */
+    /** Prints a failure and returns its exit code. */
     static int told(Exception failure, PrintWriter err) {
         ExitCode exit = exitCodeOf(failure);
         if (exit == ExitCode.BUG) {
@@ -48,9 +51,9 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
         return exit.number();
     }
 
-    /** Tells of a fault of skep itself. */
+    /** Prints an internal error with its stack trace and returns its exit code. */
     static int fault(Throwable failure, PrintWriter err) {
-        err.println("This is a fault in skep " + SkepVersion.NUMBER + " itself. Please report it with these lines:");
+        err.println("This is a bug in skep " + SkepVersion.NUMBER + ". Please report it and include the following output:");
         failure.printStackTrace(new EscapingWriter(err, () -> false));
         err.flush();
         return ExitCode.BUG.number();
@@ -58,7 +61,7 @@ final class ExceptionHandler implements IExecutionExceptionHandler {
 
     private static String messageOf(Exception failure) {
         return switch (failure) {
-            case InterruptedException _ -> "Broken off. What was begun is recorded; apply goes on from there.";
+            case InterruptedException _ -> "Interrupted. Progress so far is saved in the state. Run `skep apply` to resume.";
             case UncheckedIOException wrapped -> withCause(textOf(wrapped), String.valueOf(wrapped.getCause()));
             default -> textOf(failure);
         };

@@ -14,7 +14,7 @@ final class HelpLayout {
         skep.getCommandSpec()
                 .usageMessage()
                 .footerHeading("%n")
-                .footer("Run skep COMMAND -help for a command's options and examples.");
+                .footer("Run `skep COMMAND -help` for a command's options and examples.");
     }
 
     private static void applyHeadings(CommandLine command) {

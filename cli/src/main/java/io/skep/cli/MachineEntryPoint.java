@@ -9,7 +9,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where words are meant for Docker Machine's commands: behind {@code skep machine}, and all of them where skep is started as docker-machine. */
+/**
+ * Routes arguments to the Docker Machine commands: those after {@code skep machine}, or all of them if skep was started
+ * as {@code docker-machine}.
+ */
 final class MachineEntryPoint {
     
     private static final String WORD = "machine";
@@ -19,7 +22,10 @@ final class MachineEntryPoint {
     private MachineEntryPoint() {}
 
 
-    /** Runs {@code [-chdir=DIR] machine ...}; empty, with nothing done, where another command was typed. */
+    /**
+     * Runs {@code [-chdir=DIR] machine ...} and returns its exit code. Does nothing and returns empty for any other
+     * command.
+     */
     static OptionalInt run(List<String> typed, CommandContext around) {
         Matcher elsewhere = CHDIR.matcher(typed.isEmpty() ? "" : typed.getFirst());
         boolean told = elsewhere.matches();
@@ -33,7 +39,7 @@ final class MachineEntryPoint {
                 run(new DockerMachine(program, around, Optional.of(folder)), words.subList(1, words.size())));
     }
 
-    /** Runs the words typed behind {@code docker-machine}. */
+    /** Runs the arguments as {@code docker-machine} would, and returns the exit code. */
     static int runDockerMachine(List<String> words, CommandContext around) {
         return run(new DockerMachine(typed(), around), words);
     }

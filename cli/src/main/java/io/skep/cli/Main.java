@@ -9,17 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Where skep starts. */
+/** The entry point of the {@code skep} command. */
 public final class Main {
     private Main() {}
 
-    /** Runs the words typed and ends the JVM with the number of an {@link ExitCode}. */
+    /** Runs a command and exits the JVM with its {@link ExitCode}. */
     public static void main(String[] typed) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         int exit = run(List.of(typed), out, err);
-        // System.exit first sets up a logger, which takes longer than all of "skep version". Without it a thread of a
-        // connection could keep the JVM alive; these words make none.
+        // System.exit initializes a logger, which takes longer than all of "skep version". It is needed only because a
+        // connection's thread could keep the JVM alive, and these commands open no connections.
         boolean connectionless = asksForVersion(ArgumentNormalizer.normalise(List.of(typed)))
                 || List.of(typed).contains("validate");
         if (exit != ExitCode.SUCCESS.number() || !connectionless) {
@@ -28,9 +28,10 @@ public final class Main {
     }
 
     public static int run(List<String> typed, PrintWriter out, PrintWriter err) {
-        // Libraries log to SLF4J; skep tells people itself, so no provider is packed and nobody needs to hear of that.
+        // Libraries log to SLF4J, but skep does its own reporting and bundles no provider. Suppress the warning about
+        // that.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
-        // Else picocli has every jar searched for Groovy.
+        // Otherwise picocli searches every jar for Groovy.
         System.setProperty("picocli.disable.closures", "true");
         if (SkepCommand.startedAsDockerMachine()) {
             return MachineEntryPoint.runDockerMachine(typed, CommandContext.ours(out, err));
@@ -44,7 +45,7 @@ public final class Main {
         return run(typed, CommandContext.ours(out, err));
     }
 
-    /** Runs the words typed in surroundings of one's own and gives the number of an {@link ExitCode}. */
+    /** Runs a command in the given context and returns the number of its {@link ExitCode}. */
     public static int run(List<String> typed, CommandContext around) {
         OptionalInt machine = MachineEntryPoint.run(typed, around);
         if (machine.isPresent()) {
@@ -56,7 +57,10 @@ public final class Main {
         return new CommandLines(escaping).run(arguments);
     }
 
-    /** Answered before picocli is loaded: people and scripts ask this often. */
+    /**
+     * Returns whether only the version is requested. Users and scripts do this often, so it is handled before picocli
+     * is loaded.
+     */
     private static boolean asksForVersion(List<String> arguments) {
         return arguments.size() == 1
                 && (arguments.getFirst().equals("version")

@@ -45,9 +45,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Every subcommand, in the order of {@code skep --help}. A run creates only the one that it needs, because creating all of them is slow. */
+/**
+ * Lists every subcommand in the order of {@code skep --help}. A run creates only the one that it needs, because
+ * creating all of them is slow.
+ */
 final class Subcommands {
-    /** A name, and the factory of its picocli command. */
+    /** A subcommand's name and the factory of its picocli command. */
     record Subcommand(String name, Supplier<Object> make) {}
 
     /** Commands that the help lists under one heading. */

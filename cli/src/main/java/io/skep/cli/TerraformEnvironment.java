@@ -45,7 +45,7 @@ final class TerraformEnvironment {
                 switch (name) {
                     case "TF_INPUT" ->
                         command.equals("apply") || command.equals("destroy") ? "Pass -input=false instead." : null;
-                    case "TF_DATA_DIR" -> "Its files are always in .skep, beside the topology.";
+                    case "TF_DATA_DIR" -> "skep always keeps its files in .skep, next to the topology.";
                     case "TF_HTTP_ADDRESS" -> "Set the address in skep { state { http { ... } } }.";
                     default -> null;
                 });

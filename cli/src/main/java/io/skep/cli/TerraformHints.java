@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Commands and flags that Terraform has and skep does not, each with what to do instead. */
+/** Suggests alternatives for the Terraform commands and flags that skep does not have. */
 final class TerraformHints {
 
     private static final String NO_INIT =
@@ -16,7 +16,7 @@ final class TerraformHints {
 
     private TerraformHints() {}
 
-    /** Returns what replaces one of Terraform's commands. */
+    /** Returns a hint about what to use instead of a Terraform command. */
     static Optional<String> forCommand(String command) {
         return Optional.ofNullable(
                 switch (command) {
@@ -35,7 +35,7 @@ final class TerraformHints {
                 });
     }
 
-    /** Returns what replaces those of a command's unknown arguments that Terraform has. */
+    /** Returns a hint for each of a command's unknown arguments that Terraform supports. */
     static List<String> forArguments(String command, List<String> unknown) {
         return unknown.stream()
                 .flatMap(argument -> forArgument(command, argument.replaceFirst("(?s)=.*", "")).stream())
@@ -64,7 +64,7 @@ final class TerraformHints {
                     case "--state", "--state-out" ->
                         "The state is in .skep or in the backend of skep { state { ... } }. For a second state, run `skep workspace new NAME`. To export or import one, use `skep state pull` and `skep state push`.";
                     case "--backup", "--backup-out" ->
-                        "skep keeps earlier states by itself. To list them, run `skep state generations`.";
+                        "skep keeps earlier states automatically. To list them, run `skep state generations`.";
                     case "--generate-config-out" -> "To generate the topology of an existing swarm, run `skep adopt`.";
                     case "--config" -> "To use another directory, run `skep -chdir=DIR COMMAND`.";
                     case "--chdir" -> "-chdir comes before the command: `skep -chdir=DIR COMMAND`.";
@@ -85,7 +85,10 @@ final class TerraformHints {
                 });
     }
 
-    /** Pipelines pass these flags to every command. One that prints no colors or no warnings accepts them without effect. */
+    /**
+     * Adds hidden, ignored display flags to the commands that print no colors or warnings, because pipelines pass these
+     * flags to every command.
+     */
     static void acceptDisplayFlags(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
         for (String flag : List.of("--no-color", "--compact-warnings")) {

@@ -8,7 +8,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints the version. {@link Main} answers the plain spelling itself; this is for help and for odd spellings. */
+/**
+ * Prints the version. {@link Main} handles a plain {@code skep version} itself; this class provides the help and
+ * handles invocations with flags.
+ */
 @Command(name = "version", description = "Show the version of skep.", footer = "  skep version")
 final class VersionCommand implements Callable<Integer> {
     @Spec

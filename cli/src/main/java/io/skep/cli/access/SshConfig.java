@@ -20,8 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lets a person reach the hosts with plain {@code ssh -F .skep/ssh_config NAME}: the file names every host with its
- * address, user, key, jumps and the host key skep knows. Written after each apply, gone with the last host.
+ * Writes the OpenSSH configuration with which users connect to hosts: {@code ssh -F .skep/ssh_config NAME}. It lists
+ * every host with its address, user, key, jump hosts and known host key. The file is written after each apply and
+ * deleted along with the last host.
  */
 public final class SshConfig {
     private final SkepCommand skep;
@@ -42,12 +43,12 @@ public final class SshConfig {
         put(knownHosts, text.keys());
     }
 
-    /** The configuration as it is written. */
+    /** Returns the path of the configuration file. */
     public Path file() {
         return file;
     }
 
-    /** What to type to see the cluster from its first manager; empty where there is no host. */
+    /** Returns a hint with a command that inspects the cluster from its first manager, or empty if there is no host. */
     public Optional<String> nextCommand(State state) {
         Optional<Address> manager = state.resources().values().stream()
                 .filter(each -> each.address().kind().equals("node"))
@@ -66,12 +67,10 @@ public final class SshConfig {
     private Optional<String> command(ResourceState host, String docker) {
         return Endpoint.fromOutputs(host.outputs())
                 .filter(_ -> !SimulatedEndpoint.is(host.outputs()))
-                .map(endpoint -> "\nTo see it on " + SshSyntax.alias(nameOf(host)) + ", type:\n  ssh -F "
-                        + Command.quoted(List.of(skep.seenFromShell(file).toString(), SshSyntax.alias(nameOf(host))))
-                        + (endpoint.user().equals("root") ? " " : " sudo ") + docker);
+                .map(endpoint -> "\nTo inspect the result on " + SshSyntax.alias(nameOf(host)) + ", run:\n  ssh -F " + Command.quoted(List.of(skep.seenFromShell(file).toString(), SshSyntax.alias(nameOf(host)))) + (endpoint.user().equals("root") ? " " : " sudo ") + docker);
     }
 
-    /** How the hosts are reached that are no simulated ones, by name. */
+    /** Returns the SSH endpoints by host name, excluding simulated hosts. */
     private SortedMap<String, Endpoint> hosts(State state) {
         LocalPaths paths = new LocalPaths(skep.directory());
         TreeMap<String, Endpoint> hosts = new TreeMap<>();
@@ -81,7 +80,7 @@ public final class SshConfig {
         return hosts;
     }
 
-    /** The same hosts as they are recorded. */
+    /** Returns the hosts in the state by name, excluding simulated hosts. */
     public static SortedMap<String, ResourceState> recorded(State state) {
         TreeMap<String, ResourceState> hosts = new TreeMap<>();
         for (ResourceState each : state.resources().values()) {
@@ -107,7 +106,7 @@ public final class SshConfig {
                 Files.writeString(path, content);
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot write " + path, failed);
+            throw new UncheckedIOException("Cannot write " + path, failed);
         }
     }
 }

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * An OpenSSH configuration that reaches hosts as skep does, and the host keys that skep knows in the format of known_hosts. Passwords are not
- * in it: ssh asks the person. Pure.
+ * Renders an OpenSSH configuration that connects to hosts the way skep does, and the known host keys in known_hosts
+ * format. Passwords are omitted, so ssh prompts for them. Has no side effects.
  *
- * @param endpoints of the hosts, by name
- * @param names of the hosts by address, for ways that lead through them
- * @param knownHosts where {@link #keys} will stand
- * @param file where {@link #config} is written
+ * @param endpoints the SSH endpoints by host name
+ * @param names the host names by resource address, for resolving jump hosts
+ * @param knownHosts the file that {@link #keys} is written to
+ * @param file the file that {@link #config} is written to
  */
 record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, String> names, Path knownHosts, Path file) {
 
@@ -30,14 +30,14 @@ record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, Stri
               MACs +hmac-sha1
             """;
 
-    /** The configuration; empty where there is no host. */
+    /** Returns the configuration, which is empty if there are no hosts. */
     String config() {
         StringBuilder text = new StringBuilder();
         endpoints.forEach((name, endpoint) -> section(text, SshSyntax.alias(name), endpoint));
         return text.toString();
     }
 
-    /** The host keys. */
+    /** Returns the host keys in known_hosts format. */
     String keys() {
         StringBuilder text = new StringBuilder();
         endpoints.values().forEach(endpoint -> key(text, endpoint));
@@ -62,7 +62,10 @@ record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, Stri
         }
     }
 
-    /** For ProxyJump, ssh passes the path of its configuration to a shell without quoting it. */
+    /**
+     * Appends the jump host. Uses ProxyCommand if the configuration's path needs quoting, because for ProxyJump, ssh
+     * passes that path to a shell unquoted.
+     */
     private void proxy(StringBuilder text, String jump) {
         String path = Command.quoted(List.of(file.toString()));
         if (path.equals(file.toString()) && !path.contains("%")) {
@@ -81,7 +84,10 @@ record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, Stri
         credentials.agent().ifPresent(socket -> line(text, "IdentityAgent", SshSyntax.path(socket)));
     }
 
-    /** A jump that is no host of the topology has a section of its own, behind that of the host it belongs to. */
+    /**
+     * Returns the alias of the jump host, if any. A jump host that is not in the topology gets its own section, after
+     * that of the host that uses it.
+     */
     private Optional<String> jump(String name, Endpoint endpoint) {
         return endpoint.via().map(jump -> switch (jump) {
             case Jump.Machine _ -> name + ".jump";

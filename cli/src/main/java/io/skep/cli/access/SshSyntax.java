@@ -23,7 +23,7 @@ public final class SshSyntax {
                 : safe + "-" + Sha256.hex(name.getBytes(StandardCharsets.UTF_8)).substring(0, 6);
     }
 
-    /** Returns a value that is quoted if it has to be. */
+    /** Returns the value, quoted if necessary. */
     static String word(String text) {
         return text.matches("[\\w.:%@+-]+") ? text : quoted(text);
     }

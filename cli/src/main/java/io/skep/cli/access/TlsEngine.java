@@ -21,43 +21,38 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An engine that lets clients with certificates in, and the files of one of them.
+ * An engine that has TLS enabled, with the certificate files of one client.
  *
- * @param name of its host
- * @param client whose files they are
- * @param endpoint {@code tcp://10.0.0.5:2376}
- * @param files the folder of {@code ca.pem}, {@code cert.pem} and {@code key.pem}; absolute
+ * @param name the name of the engine's host
+ * @param client the client that the files belong to
+ * @param endpoint the engine's address, such as {@code tcp://10.0.0.5:2376}
+ * @param files the absolute path of the directory with {@code ca.pem}, {@code cert.pem} and {@code key.pem}
  */
 public record TlsEngine(String name, String client, String endpoint, Path files) {
 
     /**
-     * The one that was typed, from what is recorded; nothing is looked at.
+     * Finds an engine in the current state, without contacting any host.
      *
-     * @param host its name or address; empty: the only one there is
-     * @param client empty: the only one there is, or the first
+     * @param host the host's name or address, or empty if only one engine has TLS enabled
+     * @param client the client's name, or empty for the first client
      */
     public static TlsEngine of(SkepCommand skep, Optional<String> host, Optional<String> client) {
         State state = skep.state()
                 .orElseThrow(
-                        () -> new UserError("Nothing is recorded here yet. To make what the topology asks for, type: "
-                                + skep.typed() + " apply"));
+                        () -> new UserError("No state exists yet. Run `" + skep.typed() + " apply` to create the topology's resources."));
         return of(skep, state, host, client);
     }
 
-    /** The same from what is recorded here. */
+    /** Finds an engine in the given state. */
     static TlsEngine of(SkepCommand skep, State state, Optional<String> host, Optional<String> client) {
         SortedMap<String, String> engines = engines(state);
         if (engines.isEmpty()) {
-            throw new UserError("No engine of this topology lets clients with certificates in."
-                    + " Write tls { listen = \"0.0.0.0:2376\" } in an engine block, and apply");
+            throw new UserError("No engine in this topology has TLS enabled." + " Add tls { listen = \"0.0.0.0:2376\" } to an engine block, then run `skep apply`.");
         }
         String name = host.map(typed -> nameOf(state, typed)).orElseGet(() -> only(engines));
         String endpoint = engines.get(name);
         if (endpoint == null) {
-            throw new UserError("There is no host \"" + name + "\" whose engine lets clients with certificates in."
-                    + Suggestions.to(name, engines.keySet())
-                            .map(close -> " Did you mean \"" + close + "\"?")
-                            .orElse(" There is " + String.join(", ", engines.keySet()) + "."));
+            throw new UserError("No host named \"" + name + "\" has an engine with TLS enabled." + Suggestions.to(name, engines.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Hosts with TLS: " + String.join(", ", engines.keySet()) + "."));
         }
         String who = client(state, client);
         Path files = files(skep, who);
@@ -87,12 +82,12 @@ public record TlsEngine(String name, String client, String endpoint, Path files)
 
     private static String only(Map<String, String> engines) {
         if (engines.size() > 1) {
-            throw new UserError("Which host? There is " + String.join(", ", engines.keySet()) + ".");
+            throw new UserError("More than one engine has TLS enabled. Specify one of these hosts: " + String.join(", ", engines.keySet()) + ".");
         }
         return engines.keySet().iterator().next();
     }
 
-    /** A host may be typed by its address, too. */
+    /** Resolves a host's resource address to its name. Any other argument is returned unchanged. */
     private static String nameOf(State state, String typed) {
         return state.resources().values().stream()
                 .filter(each -> each.address().toString().equals(typed))
@@ -114,8 +109,8 @@ public record TlsEngine(String name, String client, String endpoint, Path files)
         if (!clients.contains(client)) {
             throw new UserError(
                     clients.isEmpty()
-                            ? "Nobody has a client certificate. Write clients = [\"NAME\"] in the block tls, and apply"
-                            : "There is no client \"" + client + "\". There is " + String.join(", ", clients) + ".");
+                            ? "No client certificate exists. Add clients = [\"NAME\"] to the tls block, then run `skep apply`."
+                            : "Client \"" + client + "\" does not exist. Available clients: " + String.join(", ", clients) + ".");
         }
         return client;
     }
@@ -123,8 +118,7 @@ public record TlsEngine(String name, String client, String endpoint, Path files)
     private static Path files(SkepCommand skep, String client) {
         Path folder = ClientFiles.of(skep.ownFolder(), client).folder();
         if (!Files.isDirectory(folder)) {
-            throw new UserError("The files of " + client + " are not on this machine: there is no folder "
-                    + skep.seenFromShell(folder) + ". Copy it from the machine that made them");
+            throw new UserError("The certificates of client " + client + " are not on this machine: directory " + skep.seenFromShell(folder) + " does not exist. Copy it from the machine that created them.");
         }
         return folder.toAbsolutePath();
     }

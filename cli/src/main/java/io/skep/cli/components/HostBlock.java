@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The block {@code host}: where the machine comes from (a driver's), what engine is on it (provision's) and what part it
- * has in the cluster (swarm's). No room knows the other two; here they meet.
+ * The {@code host} block, which combines a machine (from the drivers module), its engine (from the provision module)
+ * and its role in the swarm (from the swarm module). Those modules do not know each other, so they are joined here.
  */
 final class HostBlock implements BlockType {
     private static final Attribute NAME = Attribute.optional(
@@ -37,7 +37,11 @@ final class HostBlock implements BlockType {
             .withBlock("swarm", false, false, NodeType.BLOCK)
             .withBlock(LegacyType.KIND, false, false, LegacySchema.BLOCK);
 
-    /** @param simulated whether its hosts are in a simulated world, whichever driver they name */
+    /**
+     * Creates the block type.
+     *
+     * @param simulated whether all hosts are simulated, regardless of the driver that they name
+     */
     HostBlock(boolean simulated) {
         this.simulated = simulated;
     }
@@ -79,7 +83,10 @@ final class HostBlock implements BlockType {
         };
     }
 
-    /** A driver's settings stand in two maps of the host's spec, without the driver's name. */
+    /**
+     * Returns the paths of a driver setting in the host's spec. The spec stores these settings in two maps, without the
+     * driver's name.
+     */
     private static List<List<String>> driver(List<String> inner) {
         List<String> setting = inner.isEmpty() ? inner : inner.subList(1, inner.size());
         return Stream.of(".settings", ".access")
@@ -102,8 +109,8 @@ final class HostBlock implements BlockType {
                 EngineType.checkMember(resource, options, item.problems());
             }
         } else {
-            withoutEngine(item, "swarm", "A node without an engine", "the swarm");
-            withoutEngine(item, LegacyType.KIND, "A legacy swarm without an engine", "a legacy swarm");
+            withoutEngine(item, "swarm", "Swarm node has no engine", "the swarm");
+            withoutEngine(item, LegacyType.KIND, "Legacy swarm member has no engine", "a legacy swarm");
         }
         if (item.body().get("swarm") instanceof Entries swarm) {
             SourceRange place = item.written().getOrDefault("swarm", item.place());
@@ -122,10 +129,9 @@ final class HostBlock implements BlockType {
             item.problems()
                     .add(Diagnostic.error(
                                     summary,
-                                    item.address() + " is to be in " + what
-                                            + ", and nothing says that it has an engine.",
+                                    item.address() + " is configured to join " + what + ", but has no engine block.",
                                     item.written().getOrDefault(block, item.place()))
-                            .withHint("Write engine {} in it."));
+                            .withHint("Add engine {} to the host block."));
         }
     }
 }

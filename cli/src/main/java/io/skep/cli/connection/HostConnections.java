@@ -2,10 +2,10 @@ package io.skep.cli.connection;
 
 import io.skep.plans.apply.Hosts;
 
-/** The connections of one run. */
+/** The connections to hosts that one run opens and shares. */
 public interface HostConnections extends Hosts, AutoCloseable {
 
-    /** Ends them; what runs detached on hosts goes on. */
+    /** Closes all connections. Detached commands on the hosts keep running. */
     @Override
     void close();
 }

@@ -11,7 +11,7 @@ import io.skep.provision.ssh.SshConnections;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Connections over SSH, to the endpoints that hosts' outputs describe. */
+/** Connects to hosts over SSH, using the endpoints in their outputs. */
 public final class SshHostConnections implements HostConnections {
     private static final Duration BOOT = Duration.ofSeconds(60);
 

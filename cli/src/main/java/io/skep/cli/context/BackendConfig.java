@@ -17,24 +17,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Where the state of a topology is kept, and with which keys: what its block {@code state} and the environment say.
+ * The backend and the encryption keys of a topology's state, as configured by its {@code state} block and the
+ * environment.
  *
- * @param workspace whose state it is
- * @param sealing how its state and its saved plans are sealed
+ * @param workspace the workspace that the state belongs to
+ * @param sealing the encryption of the state and of saved plans
  */
 public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings settings, StateEncryption sealing) {
 
-    /** As the topology of the folder says, with variables given on the command line. */
+    /** Returns the configuration of the current workspace, evaluated with the variables from the command line. */
     public static BackendConfig here(SkepCommand skep, List<VariableInput> given) {
         return in(skep.workspace(), skep, given);
     }
 
-    /** The same for another workspace. */
+    /** Returns the configuration of the given workspace. */
     public static BackendConfig in(Workspace workspace, SkepCommand skep, List<VariableInput> given) {
         return with(skep, workspace, settings(workspace, skep, given));
     }
 
-    /** As a saved plan says, which needs no topology. Fails if the plan belongs to another workspace. */
+    /**
+     * Returns the configuration stored in a saved plan, which needs no topology. Fails if the plan belongs to another
+     * workspace.
+     */
     public static BackendConfig of(SkepCommand skep, Plan plan, List<VariableInput> given) {
         Workspace workspace = skep.workspace();
         StateSettings settings = early(skep, workspace).of(skep.directory(), plan.sources(), plan.variables(), given);
@@ -54,7 +58,7 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         return Backends.around(environment, home, skep.around().pace());
     }
 
-    /** The store. */
+    /** Creates the state store for this backend. */
     public BackendStateStore store() {
         BackendStateStore store =
                 skep.around().rooms().get().store(settings, workspace.folder(), sealing, backendEnvironment(skep));
@@ -62,17 +66,20 @@ public record BackendConfig(SkepCommand skep, Workspace workspace, StateSettings
         return store.sharingKeys(new KeyDirectory(workspace.folder()), sealing, new CheckoutKeys(workspace.folder()));
     }
 
-    /** The same with keys that were made already, unless this one has keys that those are not. */
+    /**
+     * Returns a copy that reuses already derived keys. Returns this configuration if only one of the two has encryption
+     * enabled.
+     */
     public BackendConfig sharing(StateEncryption made) {
         return made.seals() == sealing.seals() ? new BackendConfig(skep, workspace, settings, made) : this;
     }
 
-    /** The same, reading also what is in clear although there is a key. */
+    /** Returns a copy that also reads unencrypted data when a key is configured. */
     public BackendConfig readingPlain() {
         return new BackendConfig(skep, workspace, settings, sealing.readingPlain());
     }
 
-    /** The same state in the folder of this machine. */
+    /** Returns a copy that uses the local backend. */
     public BackendConfig onThisMachine() {
         StateSettings local =
                 new StateSettings(settings.topology(), settings.workspace(), Optional.empty(), settings.encryption());

@@ -4,7 +4,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The options of every command that works on where a state is kept: the lock, and the variables that name the place. */
+/**
+ * The options of commands that operate on the backend: locking, and the variables that the backend's configuration
+ * uses.
+ */
 public final class BackendOptions {
     @Spec(Spec.Target.MIXEE)
     @SuppressWarnings("NullAway.Init") // set by picocli before the command is called
@@ -20,13 +23,13 @@ public final class BackendOptions {
         return lock;
     }
 
-    /** Where the topology says that its state is kept, with the keys configured now. */
+    /** Returns the topology's backend with the currently configured keys. */
     public BackendConfig keeping() {
         SkepCommand skep = SkepCommand.of(command);
         return BackendConfig.here(skep, variables.given(skep.directory()));
     }
 
-    /** Prints one line. */
+    /** Prints a line to standard output. */
     public void say(String line) {
         SkepCommand.of(command).around().out().println(line);
     }

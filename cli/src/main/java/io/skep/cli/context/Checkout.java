@@ -26,7 +26,10 @@ public final class Checkout {
         this.skep = skep;
     }
 
-    /** Loads the state for a command that works without a valid topology. If there is none, the stored paths apply. */
+    /**
+     * Loads the state for a command that works without a valid topology. If the topology is invalid, the paths stored
+     * in the state are used.
+     */
     public static Optional<State> state(SkepCommand skep, List<VariableInput> variables) {
         StateStore store = BackendConfig.here(skep, variables).store();
         Optional<State> state = store.load();
@@ -58,7 +61,10 @@ public final class Checkout {
         return new LocalizedStore(store, this::localize);
     }
 
-    /** Refuses a plan that needs an SSH key which is not here. Loads the state only if this command has not done so yet. */
+    /**
+     * Rejects a plan that needs an SSH key that is not on this machine. Loads the state only if this command has not
+     * done so yet.
+     */
     public void requireKeys(Plan plan, StateStore store) {
         boolean hasAgent = !skep.environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty();
         loaded.or(store::load)

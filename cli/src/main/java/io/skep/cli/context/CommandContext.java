@@ -13,11 +13,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What a command finds around it; tests give their own.
+ * The streams, environment and components that a command runs with. Tests supply their own.
  *
- * @param in where answers are read from
- * @param terminal what is written to, given whether {@code -no-color} was typed
- * @param rooms everything skep is put together from
+ * @param in the stream that answers to prompts are read from
+ * @param terminal returns the output terminal, given whether {@code -no-color} was passed
+ * @param rooms supplies the components that skep is assembled from
  */
 public record CommandContext(
         InputStream in,
@@ -28,12 +28,12 @@ public record CommandContext(
         Pace pace,
         Supplier<Components> rooms) {
 
-    /** Those of this process. */
+    /** Returns the context of the current process. */
     public static CommandContext ours(PrintWriter out, PrintWriter err) {
         return new CommandContext(System.in, out, err, System.getenv(), Terminal::ours, Pace.real(), Components::real);
     }
 
-    /** Returns these surroundings with writers that escape control characters. */
+    /** Returns a copy whose writers escape control characters. */
     public CommandContext escaping(boolean noColor) {
         BooleanSupplier colored = () -> terminal.apply(noColor).paint() == AnsiStyle.COLOURED;
         return new CommandContext(

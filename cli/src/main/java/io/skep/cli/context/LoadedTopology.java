@@ -35,14 +35,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A topology as it was read, with what was found wrong.
+ * The result of reading a topology, including its diagnostics.
  *
- * @param topology empty where there are errors
- * @param policies rules that its plans must keep
- * @param problems errors and warnings
- * @param files what was read
- * @param resolving computes this topology's secrets and later values
- * @param reader that read it, for more questions about it
+ * @param topology the topology, or empty if there are errors
+ * @param policies the policies that its plans must satisfy
+ * @param problems the errors and warnings
+ * @param files the source files that were read
+ * @param resolving computes the topology's sensitive and deferred values
+ * @param reader the reader that loaded it, for further queries
  */
 public record LoadedTopology(
         Optional<Topology> topology,
@@ -52,12 +52,12 @@ public record LoadedTopology(
         ValueResolver resolving,
         TopologyReader reader) {
 
-    /** Reads the topology of the folder skep works in. */
+    /** Reads the topology in the working directory. */
     public static LoadedTopology read(SkepCommand skep, Components rooms, VariableOptions variables) {
         return read(skep, rooms, variables.given(skep.directory()));
     }
 
-    /** The same with these values for its variables, the one that counts most last. */
+    /** Reads the topology with the given variable values. Later values take precedence. */
     public static LoadedTopology read(SkepCommand skep, Components rooms, List<VariableInput> given) {
         Diagnostics problems = new Diagnostics();
         TopologyReader reader = new TopologyReader(rooms.blocks(), skep.environment(), problems);
@@ -72,19 +72,22 @@ public record LoadedTopology(
         return new LoadedTopology(topology, reader.policies(), problems.list(), reader.files(), resolving, reader);
     }
 
-    /** The same project, in whose plans every unknown value stays unknown. */
+    /** Returns a copy in whose plans every unknown value stays unknown. */
     public LoadedTopology unresolved() {
         return new LoadedTopology(topology, policies, problems, files, (_, _) -> Optional.empty(), reader);
     }
 
-    /** For showing the lines that diagnostics are about. */
+    /** Returns the sources, for showing the lines that diagnostics refer to. */
     public Sources sources() {
         return new TopologySources(files);
     }
 
     /**
-     * What computes a saved plan's secrets again, from the sources it keeps and the sensitive variables given now. The plan is done as it
-     * is, so that what is wrong with the variables given now is a warning; it is told at once, and to nobody where no secret is needed.
+     * Returns a resolver that recomputes a saved plan's sensitive values from the sources in the plan and the sensitive
+     * variables given now.
+     *
+     * <p>A saved plan is applied as is, so problems with those variables are only warnings. They are reported
+     * immediately, unless the plan needs no sensitive value.
      */
     public static ValueResolver resolving(
             Plan plan, SkepCommand skep, Components rooms, VariableOptions variables, Consumer<List<Diagnostic>> told) {
@@ -98,7 +101,10 @@ public record LoadedTopology(
         return new TopologyValueResolver(skep.directory(), skep.environment(), () -> secrets);
     }
 
-    /** The same as {@link #problems} and what only a plan of an empty world shows, such as a circle of needs. */
+    /**
+     * Returns {@link #problems} plus those that only planning against an empty state reveals, such as a dependency
+     * cycle.
+     */
     public List<Diagnostic> allProblems(Components rooms) {
         if (topology.isEmpty()) {
             return problems;
@@ -112,12 +118,12 @@ public record LoadedTopology(
         return all;
     }
 
-    /** {@code It has 3 hosts, 1 network and 2 services.} */
+    /** Returns a summary such as {@code It has 3 hosts, 1 network and 2 services.} */
     public String contents() {
         SortedMap<String, Long> counts = topology.map(Topology::resources).orElseGet(TreeMap::new).keySet().stream()
                 .collect(Collectors.groupingBy(Address::kind, TreeMap::new, Collectors.counting()));
         if (counts.isEmpty()) {
-            return "It asks for nothing.";
+            return "It declares no resources.";
         }
         StringJoiner list = new StringJoiner(", ", "It has ", ".");
         counts.forEach((kind, count) -> list.add(count + " " + kind + (count == 1 ? "" : "s")));
@@ -126,7 +132,7 @@ public record LoadedTopology(
 
     private static ValueResolver resolving(
             SkepCommand skep, Components rooms, Map<String, String> sources, Map<String, Value> known, Collection<VariableInput> typed) {
-        Diagnostics toldAlready = new Diagnostics(); // when the topology was read
+        Diagnostics toldAlready = new Diagnostics(); // reported when the topology was read
         return new TopologyValueResolver(
                 skep.directory(), skep.environment(), () -> sensitive(skep, rooms, sources, known, typed, toldAlready));
     }
@@ -144,7 +150,7 @@ public record LoadedTopology(
                 .sensitive(skep.directory(), sources, known, given);
     }
 
-    /** The files of variables that count without being named. */
+    /** Returns the variable files that are loaded automatically. */
     private static List<VariableInput> variableFiles(Path folder) {
         if (!Files.isDirectory(folder)) {
             return List.of();
@@ -154,7 +160,7 @@ public record LoadedTopology(
                     .<VariableInput>map(VariableInput.InFile::new)
                     .toList();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the folder " + folder, failed);
+            throw new UncheckedIOException("Cannot read the directory " + folder, failed);
         }
     }
 }

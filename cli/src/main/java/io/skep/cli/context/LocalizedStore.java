@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A store whose states have this user's paths to local files. See {@link io.skep.drivers.host.HostPaths}. */
+/**
+ * A state store that rewrites the local file paths in loaded states for the current user. See {@link
+ * io.skep.drivers.host.HostPaths}.
+ */
 record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
     @Override
     public Optional<State> load() {

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** How a command treats the lock on the state. */
+/** The options that control state locking. */
 public final class LockOptions {
     private static final Pattern DURATION = Pattern.compile("(?:(\\d+)h)?(?:(\\d+)m)?(?:(\\d+)s)?");
 
@@ -35,12 +35,12 @@ public final class LockOptions {
     public Duration patience() {
         Matcher matcher = DURATION.matcher(timeout);
         if (timeout.isEmpty() || !matcher.matches()) {
-            throw new UserError("-lock-timeout=" + timeout + " is no duration. One looks like 30s, 5m or 1h30m.");
+            throw new UserError("Invalid value -lock-timeout=" + timeout + ": expected a duration such as 30s, 5m or 1h30m.");
         }
         return Duration.ofHours(part(matcher, 1)).plusMinutes(part(matcher, 2)).plusSeconds(part(matcher, 3));
     }
 
-    /** Takes the lock, unless it was renounced. */
+    /** Acquires the state lock, unless locking is disabled with {@code -lock=false}. */
     public StateLock take(StateStore store, String operation) throws InterruptedException {
         Duration patience = patience();
         return lock ? store.lock(operation, patience) : () -> {};

@@ -11,15 +11,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The states of a folder's other workspaces, for whoever would take what the state in use does not record for left over. Their hosts bear the same
- * topology's name only where it was changed since: that of a workspace has the workspace's own behind it.
+ * The lineages of the topology's other workspaces. Commands check them before treating a host that is not in the
+ * current state as an orphan.
  *
- * @param keepers the workspace that keeps the state of a lineage
- * @param unread why nobody can tell the lineage of a workspace's state, by its name
+ * <p>A workspace's name is appended to the topology's name, so hosts of another workspace carry the same topology name
+ * only if that name has since been changed.
+ *
+ * @param keepers the workspace names by the lineage of their state
+ * @param unread the reason why a workspace's lineage could not be read, by workspace name
  */
 public record OtherWorkspaces(SortedMap<String, String> keepers, SortedMap<String, String> unread) {
 
-    /** Reads them, with the variables that were typed; changes nothing. */
+    /** Reads the other workspaces' states, using the given variables. Changes nothing. */
     public static OtherWorkspaces of(SkepCommand skep, List<VariableInput> given) {
         Workspace here = skep.workspace();
         TreeMap<String, String> keepers = new TreeMap<>();
@@ -38,7 +41,7 @@ public record OtherWorkspaces(SortedMap<String, String> keepers, SortedMap<Strin
         return new OtherWorkspaces(keepers, unread);
     }
 
-    /** Of a damaged state, what can still be read tells it mostly. */
+    /** Returns the state's lineage. If the state is damaged, its readable part usually still contains it. */
     private static Optional<String> lineage(BackendStateStore store) {
         try {
             return store.load().map(State::lineage);
@@ -48,24 +51,19 @@ public record OtherWorkspaces(SortedMap<String, String> keepers, SortedMap<Strin
         }
     }
 
-    /** Refuses a lineage whose state another workspace keeps: what bears it belongs there. */
+    /** Fails if the lineage belongs to another workspace, which owns the resources tagged with it. */
     public void refuseKept(String lineage, String typed) {
         String keeper = keepers.get(lineage);
         if (keeper != null) {
-            throw new UserError("The workspace \"" + keeper + "\" keeps the state of the lineage " + lineage
-                    + ", so it is not lost. Nothing was changed. To see what it has, type: SKEP_WORKSPACE=" + keeper
-                    + " "
-                    + typed + " plan");
+            throw new UserError("The state with lineage " + lineage + " is not lost: it belongs to workspace \"" + keeper + "\". Nothing was changed. To inspect it, run: SKEP_WORKSPACE=" + keeper + " " + typed + " plan");
         }
     }
 
-    /** Refuses to take any lineage for a lost one while nobody can tell what another workspace keeps. */
+    /** Fails if another workspace's state is unreadable, because the lineage may belong to it. */
     public void refuseUnread(String lineage, String typed) {
         if (!unread.isEmpty()) {
             String name = unread.firstKey();
-            throw new UserError("The state of the workspace \"" + name + "\" cannot be read, and the lineage " + lineage
-                    + " may be its own. Nothing was changed. To make it good, type: SKEP_WORKSPACE=" + name + " "
-                    + typed + " recover\n" + unread.get(name));
+            throw new UserError("The state of workspace \"" + name + "\" cannot be read, and lineage " + lineage + " may belong to it. Nothing was changed. To repair that state, run: SKEP_WORKSPACE=" + name + " " + typed + " recover\n" + unread.get(name));
         }
     }
 }

@@ -11,7 +11,10 @@ import java.util.TreeMap;
 /** Binds a plan to the workspace that it was created in. The workspace is an input of the topology, so it is saved among the sources. */
 public final class PlanWorkspace {
 
-    /** No file of a topology has this name. Plans of the default workspace, and those of earlier releases, have no such source. */
+    /**
+     * The source name under which the workspace is saved; no topology file can have it. Plans of the default workspace,
+     * and those of earlier releases, have no such source.
+     */
     private static final String SOURCE = ".skep/workspace";
 
     private PlanWorkspace() {}
@@ -44,7 +47,7 @@ public final class PlanWorkspace {
         }
     }
 
-    /** The name of a topology ends with its workspace, unless that is the default one. */
+    /** Derives the workspace from a topology's name, which ends with the workspace unless that is the default one. */
     private static String fromName(String planned, StateSettings selected) {
         if (!selected.name().declared()) {
             return planned.endsWith("-" + selected.workspace()) ? selected.workspace() : Workspace.DEFAULT;

@@ -18,8 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * The word {@code skep} itself: what may stand before the name of a subcommand. A subcommand reaches it through
- * {@code @ParentCommand} and asks it where to work.
+ * The top-level {@code skep} command, with the options that precede a subcommand. Subcommands access it through {@code
+ * @ParentCommand} to get the working directory, workspace and state.
  */
 @Command(
         name = "skep",
@@ -35,7 +35,7 @@ public final class SkepCommand {
         this.around = around;
     }
 
-    /** As if {@code -chdir} had been typed. */
+    /** Creates a command that works in the given directory, as with {@code -chdir}. */
     public static SkepCommand in(Path folder, CommandContext around) {
         SkepCommand skep = new SkepCommand(around);
         skep.chdir = folder;
@@ -55,34 +55,34 @@ public final class SkepCommand {
             description = "Show this help.")
     private boolean help;
 
-    /** The folder to read the topology from and to keep the state in: absolute, not checked to exist. */
+    /** Returns the absolute path of the directory that contains the topology and its local state. It may not exist. */
     public Path directory() {
         return chdir.toAbsolutePath().normalize();
     }
 
-    /** What the command finds around it. */
+    /** Returns the context that the command runs in. */
     public CommandContext around() {
         return around;
     }
 
-    /** Where skep keeps its own files for this topology: state, keys, ssh_config. */
+    /** Returns the directory with skep's files for the current workspace: state, keys and ssh_config. */
     public Path ownFolder() {
         return workspace().folder();
     }
 
-    /** The workspace that is worked in. */
+    /** Returns the current workspace. */
     public Workspace workspace() {
         return Workspace.current(directory(), around.environment());
     }
 
-    /** The environment, with the name of the workspace in it for the topology to see. */
+    /** Returns the environment with the workspace's name added, so that the topology can read it. */
     public Map<String, String> environment() {
         TreeMap<String, String> environment = new TreeMap<>(around.environment());
         environment.put(Workspace.VARIABLE, workspace().name());
         return environment;
     }
 
-    /** What is recorded; empty where nothing was ever planned here. What was odd about it is said on the error stream. */
+    /** Loads the state, printing any warnings to standard error. Returns empty if nothing was ever planned here. */
     public Optional<State> state() {
         BackendStateStore store = store();
         Optional<State> state = store.load();
@@ -90,36 +90,36 @@ public final class SkepCommand {
         return state;
     }
 
-    /** Where the state of this folder is kept. */
+    /** Returns the state store of the current workspace. */
     public BackendStateStore store() {
         return keeping().store();
     }
 
-    /** Where the state of this folder is kept, and with which keys. */
+    /** Returns the backend and the encryption keys of the current workspace. */
     public BackendConfig keeping() {
         return BackendConfig.here(this, List.of());
     }
 
-    /** How to type skep again for the same folder, as in {@code ./skep -chdir=shop}. */
+    /** Returns the command prefix that runs skep in the same directory, such as {@code ./skep -chdir=shop}. */
     public String typed() {
         String word = startedAsDockerMachine() ? "skep" : System.getProperty("skep.typed", "skep");
         String program = quoted(List.of(word));
         return chdir.toString().isEmpty() ? program : program + " -chdir=" + quoted(List.of(chdir.toString()));
     }
 
-    /** A file as one types it where skep was started. */
+    /** Returns a path for display: relative to the directory that skep was started in, if the file is inside it. */
     public Path seenFromShell(Path file) {
         Path here = Path.of("").toAbsolutePath();
         return file.startsWith(here) ? here.relativize(file) : file;
     }
 
 
-    /** The word skep before any subcommand, however deep. */
+    /** Returns the top-level command of a subcommand at any depth. */
     public static SkepCommand of(CommandSpec command) {
         return (SkepCommand) command.root().userObject();
     }
 
-    /** Notes that this run has begun to change infrastructure or the state. */
+    /** Records that this run has begun to change infrastructure or the state. */
     public void markChanged() {
         changed = true;
     }
@@ -132,7 +132,7 @@ public final class SkepCommand {
         return help;
     }
 
-    /** Whether skep was started under Docker Machine's name. */
+    /** Returns whether skep was started under the name {@code docker-machine}. */
     public static boolean startedAsDockerMachine() {
         return Path.of(System.getProperty("skep.typed", "skep")).endsWith("docker-machine");
     }

@@ -2,20 +2,23 @@ package io.skep.cli.context;
 
 import io.skep.cli.terminal.JsonWriter;
 
-/** Which skep this is. */
+/** The version of this build of skep. */
 public final class SkepVersion {
-    /** The bare number, the same as in the pom. A constant, since finding a resource in the jar takes longer than the rest of {@code skep version}. */
+    /**
+     * The version number, which must match the POM. It is a constant because finding a resource in the jar takes longer
+     * than the rest of {@code skep version}.
+     */
     public static final String NUMBER = "0.1.0";
 
     private SkepVersion() {}
 
-    /** What {@code skep version} prints: skep, system, Java. */
+    /** Returns the output of {@code skep version}: skep's version, the platform and the Java version. */
     public static String text() {
         return "skep v" + NUMBER + "\non " + System.getProperty("os.name") + " " + System.getProperty("os.arch")
                 + ", Java " + System.getProperty("java.version");
     }
 
-    /** The same for programs. */
+    /** Returns the output of {@code skep version -json}. */
     public static String json() {
         return JsonWriter.text(JsonWriter.object()
                 .with("skep_version", NUMBER)

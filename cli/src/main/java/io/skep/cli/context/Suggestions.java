@@ -4,11 +4,14 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the known word that somebody who mistyped probably meant. */
+/** Suggests the name that the user probably meant after a typo. */
 public final class Suggestions {
     private Suggestions() {}
 
-    /** The known word with the fewest letters changed, added, lost or swapped; empty when none is near. */
+    /**
+     * Returns the candidate with the smallest edit distance (substitutions, insertions, deletions and transpositions),
+     * or empty if none is close.
+     */
     public static Optional<String> to(String typed, Collection<String> known) {
         int furthest = Math.max(1, typed.length() / 3);
         return known.stream()

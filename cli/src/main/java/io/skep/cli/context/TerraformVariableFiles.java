@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the variable files that Terraform would load by itself and skep does not. */
+/** Finds the variable files that Terraform would load automatically and skep does not. */
 final class TerraformVariableFiles {
 
     private static final Pattern AUTOMATIC = Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
 
     private TerraformVariableFiles() {}
 
-    /** Warns about each that was not given with {@code -var-file}. In a directory with {@code .tf} files, they are Terraform's own. */
+    /**
+     * Returns a warning for each such file that was not passed with {@code -var-file}. Returns none if the directory
+     * has {@code .tf} files, because the variable files then belong to Terraform.
+     */
     static List<Diagnostic> warnings(Path directory, List<VariableInput> given) {
         List<String> names = names(directory);
         if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {

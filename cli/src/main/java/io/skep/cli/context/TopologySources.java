@@ -14,9 +14,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a topology, for showing the lines that diagnostics are about. They are parsed once more for the names of
- * the blocks around a place, which takes time, so only when a diagnostic is shown. Only HCL nests blocks as people see
- * them.
+ * Provides a topology's files for showing the lines that diagnostics refer to.
+ *
+ * <p>Finding the blocks that enclose a range requires parsing the files again, which is slow, so it is deferred until a
+ * diagnostic is shown. This is done only for HCL, the only format in which blocks are visibly nested.
  */
 public final class TopologySources implements Sources {
     private final List<SourceFile> files;
@@ -26,7 +27,7 @@ public final class TopologySources implements Sources {
         this.files = List.copyOf(files);
     }
 
-    /** The files that a plan was made from. */
+    /** Returns the files that a plan was created from. */
     public static Sources of(Plan plan) {
         return new TopologySources(plan.sources().entrySet().stream()
                 .map(file -> new SourceFile(file.getKey().replaceFirst("^\\./", ""), file.getValue()))

@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Computes values again in the topology's language. Sensitive variables, the environment and programs are read when one is needed for the first time. */
+/**
+ * Recomputes values by evaluating their topology expressions. Sensitive variables, the environment and external
+ * programs are read on first use.
+ */
 final class TopologyValueResolver implements ValueResolver {
     private final Functions functions;
     private final Supplier<SortedMap<String, Value>> reading;
@@ -28,7 +31,7 @@ final class TopologyValueResolver implements ValueResolver {
     @Override
     public Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs) {
         if (source.expression().startsWith("output.")) {
-            return Optional.empty(); // a sensitive output: told once, stored nowhere
+            return Optional.empty(); // a sensitive output is shown once and never stored
         }
         return new ExpressionResolver((_, _) -> Optional.empty(), variables(), functions).resolve(source, outputs);
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** A store whose lock the user has renounced with {@code -lock=false}. */
+/** A state store that never locks, for {@code -lock=false}. */
 public record UnlockedStore(StateStore store) implements StateStore {
     @Override
     public Optional<State> load() {

@@ -14,7 +14,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Values for variables, in the order in which they were typed: a later one wins. */
+/**
+ * The {@code -var} and {@code -var-file} options. They apply in command-line order, so a later value overrides an
+ * earlier one.
+ */
 public final class VariableOptions {
     private static final AtomicLong TURN = new AtomicLong();
 
@@ -33,7 +36,7 @@ public final class VariableOptions {
             description = "Read variables from a file. Repeatable.")
     private final List<InTurn> filed = new ArrayList<>();
 
-    /** What was typed; files are found from the given folder. */
+    /** Returns the inputs in command-line order. File paths are resolved against the given directory. */
     public List<VariableInput> given(Path folder) {
         return Stream.concat(typed.stream(), filed.stream())
                 .sorted((one, other) -> Long.compare(one.turn(), other.turn()))
@@ -42,7 +45,10 @@ public final class VariableOptions {
                 .toList();
     }
 
-    /** What was typed, to be typed again; only the values of {@code open} variables are told. */
+    /**
+     * Returns the options as arguments, for suggesting a command. Only the values of the variables in {@code
+     * nonSensitive} are included.
+     */
     public List<String> typedAgain(Set<String> open) {
         return Stream.concat(typed.stream(), filed.stream())
                 .sorted(Comparator.comparingLong(InTurn::turn))
@@ -55,7 +61,10 @@ public final class VariableOptions {
                 .toList();
     }
 
-    /** A value and when it was met: picocli keeps options of two names in two lists. */
+    /**
+     * An input with its position on the command line. The position is needed because picocli collects each option in a
+     * separate list.
+     */
     record InTurn(long turn, VariableInput given) {}
 
     static final class Typed implements ITypeConverter<InTurn> {
@@ -63,7 +72,7 @@ public final class VariableOptions {
         public InTurn convert(String text) {
             int equals = text.indexOf('=');
             if (equals < 1) {
-                throw new TypeConversionException("it has no value; type it like this: -var name=value");
+                throw new TypeConversionException("expected a name and a value, such as -var name=value");
             }
             VariableInput given = new VariableInput.Typed(text.substring(0, equals).strip(), text.substring(equals + 1));
             return new InTurn(TURN.getAndIncrement(), given);

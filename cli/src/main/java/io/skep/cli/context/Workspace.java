@@ -14,38 +14,43 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One of several clusters made from the same folder, each with a state of its own. The one in use is named by {@code
- * SKEP_WORKSPACE}, else by the file that {@code skep workspace select} writes, else it is {@code default}.
+ * One of several clusters created from the same topology, each with its own state. The current workspace is named by
+ * {@code SKEP_WORKSPACE}, otherwise by the file that {@code skep workspace select} writes, and is otherwise {@code
+ * default}.
  *
- * @param name as people know it
- * @param own skep's own folder of the topology, {@code .skep}
+ * @param name the workspace's name
+ * @param own the topology's {@code .skep} directory
  */
 public record Workspace(String name, Path own) {
 
-    /** The environment's variable that names the workspace. */
+    /** The environment variable that selects the workspace. */
     public static final String VARIABLE = "SKEP_WORKSPACE";
 
     static final String DEFAULT = "default";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,30}");
 
-    /** The one in use in a topology's folder. */
+    /** Returns the current workspace of a topology's directory. */
     public static Workspace current(Path directory, Map<String, String> environment) {
         Path own = directory.resolve(".skep");
         String named = environment.getOrDefault(VARIABLE, "");
         return of(named.isEmpty() ? selected(own) : named, own);
     }
 
-    /** The one of a name; fails where it cannot be a name. */
+    /**
+     * Returns the workspace with the given name.
+     *
+     * @throws UserError if the name is invalid
+     */
     public static Workspace of(String name, Path own) {
         if (!NAME.matcher(name).matches()) {
             throw new UserError(
-                    "\"" + name + "\" cannot be the name of a workspace: up to 31 letters, digits, _ and -.");
+                    "\"" + name + "\" is not a valid workspace name. Use up to 31 letters, digits, _ and -.");
         }
         return new Workspace(name, own);
     }
 
-    /** Where its state, keys and other files are. */
+    /** Returns the directory with the workspace's state, keys and other files. */
     public Path folder() {
         return name.equals(DEFAULT) ? own : all().resolve(name);
     }
@@ -62,13 +67,13 @@ public record Workspace(String name, Path own) {
             try (Stream<Path> folders = Files.list(all())) {
                 folders.filter(Files::isDirectory).forEach(folder -> names.add(String.valueOf(folder.getFileName())));
             } catch (IOException failed) {
-                throw new UncheckedIOException("cannot read the folder " + all(), failed);
+                throw new UncheckedIOException("Cannot read the directory " + all(), failed);
             }
         }
         return names;
     }
 
-    /** Makes it where it is not there, and the one in use from now on. */
+    /** Makes this the current workspace, creating its directory if necessary. */
     public void select() {
         try {
             Files.createDirectories(folder());
@@ -80,18 +85,18 @@ public record Workspace(String name, Path own) {
                     StandardCopyOption.REPLACE_EXISTING,
                     StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot select the workspace " + name, failed);
+            throw new UncheckedIOException("Cannot select workspace " + name, failed);
         }
     }
 
-    /** Removes its folder with all that is in it. */
+    /** Deletes the workspace's directory and its contents. */
     void delete() {
         try {
             if (Files.exists(folder())) {
                 LocalDirectory.remove(folder());
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot delete the workspace " + name, failed);
+            throw new UncheckedIOException("Cannot delete workspace " + name, failed);
         }
     }
 
@@ -104,7 +109,7 @@ public record Workspace(String name, Path own) {
         try {
             return Files.isRegularFile(file) ? Files.readString(file).strip() : DEFAULT;
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + file, failed);
+            throw new UncheckedIOException("Cannot read " + file, failed);
         }
     }
 }

@@ -41,8 +41,9 @@ public final class Workspaces {
     }
 
     /**
-     * Does the same, but falls back to this checkout's workspaces with a warning. Scripts select a workspace before they supply the backend's
-     * variables, and a pipeline's credentials may be limited to one workspace.
+     * Returns the workspaces in the backend, or falls back to this checkout's workspaces with a warning. Scripts select
+     * a workspace before they supply the backend's variables, and a pipeline's credentials may be limited to one
+     * workspace.
      */
     public static Workspaces orLocal(SkepCommand skep, List<VariableInput> given) {
         try {

@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The files that a command writes into a topology's folder, never over what somebody else wrote. */
+/** Writes generated files into a topology's directory. Creating a file never overwrites an existing one. */
 public record GeneratedFiles(Path folder) {
 
-    /** Fails where there is a file of that name already. */
+    /** Fails if a file with that name already exists. */
     public void refuse(String name) {
         if (Files.exists(folder.resolve(name))) {
-            throw new UserError("There is a file " + name + " already. Remove it, or name another one");
+            throw new UserError("File " + name + " already exists. Remove it, or choose another name.");
         }
     }
 
@@ -26,7 +26,7 @@ public record GeneratedFiles(Path folder) {
         }
     }
 
-    /** Gives a file that is there another text. */
+    /** Replaces the content of an existing file. */
     public void rewrite(String name, String text) {
         SourceFileWriter.write(folder.resolve(name), text);
     }

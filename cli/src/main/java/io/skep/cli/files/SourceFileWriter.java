@@ -13,8 +13,8 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 
 /**
- * Replaces the text of a file the user wrote: whatever happens there is the old text or the new, never a part. Its mode, owner and group
- * stay, and so does a symbolic link that leads to it.
+ * Atomically replaces the content of a file that the user wrote: the file always has either the old or the new text.
+ * Its mode, owner and group are preserved, as is a symbolic link to it.
  */
 public final class SourceFileWriter {
     private SourceFileWriter() {}
@@ -23,7 +23,7 @@ public final class SourceFileWriter {
         try {
             Path file = link.toRealPath();
             if (!Files.isWritable(file)) {
-                throw new IOException("it may not be written");
+                throw new IOException("the file is not writable");
             }
             Path temporary = Files.createTempFile(file.getParent(), ".skep-fmt-", ".new");
             try {

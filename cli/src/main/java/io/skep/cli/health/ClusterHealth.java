@@ -25,12 +25,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-/** Compares a refreshed cluster with its state: whatever skep has finished creating must be working (guarantee 15). */
+/**
+ * Compares a refreshed cluster with its state: every resource that skep has finished creating must be working
+ * (guarantee 15).
+ */
 public record ClusterHealth(State state, ReadContext window) {
     private static final int PARALLEL = 16;
-    private static final String APPLY = "Run skep plan to see how apply would repair it";
+    private static final String APPLY = "Run `skep plan` to see how apply would repair it";
 
-    /** Everything that is wrong with hosts, engines, nodes and services, except that a host does not answer. */
+    /** Returns all problems with hosts, engines, nodes and services, except for unreachable hosts. */
     public List<Finding> findings() throws InterruptedException {
         List<Finding> found = new ArrayList<>();
         hosts().forEach(host -> ofHost(host).ifPresent(found::add));
@@ -40,8 +43,8 @@ public record ClusterHealth(State state, ReadContext window) {
                         true,
                         "apply",
                         "",
-                        "an apply has not finished with " + resource.address(),
-                        "Unless that apply is still running, run skep apply again")));
+                        "an apply has not finished changing " + resource.address(),
+                        "Unless that apply is still running, run `skep apply` again")));
         found.addAll(networking());
         try {
             SwarmStatusReader.of(window).ifPresent(swarm -> found.addAll(ofSwarm(swarm)));
@@ -51,12 +54,12 @@ public record ClusterHealth(State state, ReadContext window) {
                     "swarm",
                     "",
                     String.valueOf(silent.getMessage()),
-                    "Bring a quorum of managers back, or run skep swarm recover if they are lost"));
+                    "Restore a quorum of managers, or run `skep swarm recover` if they are permanently lost"));
         }
         return found;
     }
 
-    /** The hosts with a running engine on which container traffic is broken. */
+    /** Returns a finding for each host whose engine is running but whose container networking is broken. */
     public List<Finding> networking() throws InterruptedException {
         List<Address> hosts = hosts().stream().filter(this::engineRuns).toList();
         try (ExecutorService threads =
@@ -86,7 +89,7 @@ public record ClusterHealth(State state, ReadContext window) {
         }
     }
 
-    /** The first thing that is broken on a host, since the rest follows from it. */
+    /** Returns only the first problem on a host, because the others follow from it. */
     private Optional<Finding> ofHost(Address host) {
         String name = host.label();
         Address engine = host.as("engine");
@@ -101,7 +104,7 @@ public record ClusterHealth(State state, ReadContext window) {
                     "engine",
                     name,
                     "its engine could not be read: " + why,
-                    "Check the host, and journalctl -u docker on it"));
+                    "Check the host, and run `journalctl -u docker` on it"));
         }
         if (created(engine) && !engineRuns(host)) {
             return Optional.of(new Finding(
@@ -109,13 +112,13 @@ public record ClusterHealth(State state, ReadContext window) {
                     "engine",
                     name,
                     "its engine is not running",
-                    "See why with journalctl -u docker on the host; skep apply starts it"));
+                    "Run `journalctl -u docker` on the host to see why. Run `skep apply` to start the engine"));
         }
         boolean left = window.seen(node) instanceof Observed.Absent
                 || (window.seen(node) instanceof Observed.Present present
                         && !Values.boolOf(present.values(), "joined").orElse(true));
         return created(node) && left
-                ? Optional.of(new Finding(true, "swarm", name, "it is no longer a node of the swarm", APPLY))
+                ? Optional.of(new Finding(true, "swarm", name, "the host is no longer a node of the swarm", APPLY))
                 : Optional.empty();
     }
 
@@ -131,7 +134,7 @@ public record ClusterHealth(State state, ReadContext window) {
                                 + (node.state().equals("ready") ? "unreachable" : node.state()),
                         node.host().isPresent()
                                 ? "Check its engine, and its connection to the managers"
-                                : "Bring it back, or remove it with docker node rm " + node.id()));
+                                : "Restore the node, or remove it with `docker node rm " + node.id() + "`"));
             }
         }
         swarm.nodes().stream()
@@ -146,7 +149,7 @@ public record ClusterHealth(State state, ReadContext window) {
                                         "hostname",
                                         "",
                                         String.join(", ", names) + " share the hostname " + hostname,
-                                        "Docker's output and node.hostname constraints cannot tell them apart: give each its own with hostnamectl set-hostname, then restart its engine"));
+                                        "Docker's output and node.hostname constraints cannot distinguish them. Give each a unique name" + " with `hostnamectl set-hostname`, then restart its engine"));
                     }
                 });
         for (ServiceStatus service : swarm.services()) {
@@ -156,7 +159,7 @@ public record ClusterHealth(State state, ReadContext window) {
                             "service",
                             "",
                             problem,
-                            "Run skep ps " + service.name() + " and skep logs " + service.name())));
+                            "Run `skep ps " + service.name() + "` and `skep logs " + service.name() + "`")));
         }
         return found;
     }

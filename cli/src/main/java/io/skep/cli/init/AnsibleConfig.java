@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The connection defaults of an {@code ansible.cfg}.
  *
- * @param settings by {@code section.key}
+ * @param settings the settings, keyed by {@code section.key}
  */
 record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Setting> settings) {
 
@@ -25,7 +25,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
     private static final Pattern SECTION = Pattern.compile("\\[([^]]+)].*");
     private static final Pattern ENTRY = Pattern.compile("(\\w+)\\s*[=:]\\s*(.*?)(\\s+;.*)?");
 
-    /** Finds the file as Ansible does. One that only lies in a directory {@code nearby} is remarked on. */
+    /** Finds the file as Ansible does. Adds a note for each file in a {@code nearby} directory that is not used. */
     static Optional<AnsibleConfig> find(
             InventoryFiles files, List<Path> nearby, Map<String, String> environment, Inventory inventory) {
         Stream<Path> named = Optional.ofNullable(environment.get("ANSIBLE_CONFIG")).stream()
@@ -64,7 +64,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
         return new AnsibleConfig(files, file, HomeDirectory.of(environment), settings);
     }
 
-    /** The paths in its {@code inventory} setting. */
+    /** Returns the paths in the {@code inventory} setting. */
     List<Path> inventories() {
         Setting list = get("defaults.inventory")
                 .orElseThrow(
@@ -88,7 +88,7 @@ record AnsibleConfig(InventoryFiles files, Path file, Path home, Map<String, Set
         inventory.remark(files.name(file) + " is read for remote_user, remote_port and private_key_file only.");
     }
 
-    /** A relative path starts at the directory of the file. */
+    /** Resolves a relative path against the directory of the configuration file. */
     private Setting path(Setting written) {
         return written.value().startsWith("~")
                 ? written

@@ -18,7 +18,11 @@ public final class AnsibleInventoryReader {
     private final Map<String, String> environment;
     private final Inventory inventory = new Inventory();
 
-    /** @param directory the working directory */
+    /**
+     * Creates a reader.
+     *
+     * @param directory the working directory
+     */
     public AnsibleInventoryReader(Path directory, Map<String, String> environment) {
         this.files = new InventoryFiles(directory);
         this.environment = environment;
@@ -39,7 +43,7 @@ public final class AnsibleInventoryReader {
         return inventory;
     }
 
-    /** Reads an inventory that is in no file. */
+    /** Reads an inventory from text, such as standard input. */
     public Inventory read(String name, String text) {
         parse(name, text);
         AnsibleConfig.find(files, List.of(), environment, inventory).ifPresent(config -> config.addDefaults(inventory));
@@ -99,7 +103,7 @@ public final class AnsibleInventoryReader {
                 + " ansible-inventory -i " + files.name(file) + " --list --yaml > hosts.yml";
     }
 
-    /** The content decides the format, since inventories often have no extension. */
+    /** Detects the format from the content, because inventories often have no extension. */
     private void parse(String name, String text) {
         String first = text.lines()
                 .map(String::strip)

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Reads the {@code group_vars} and {@code host_vars} directories of an inventory. */
 record AnsibleVariableFiles(InventoryFiles files, Inventory inventory) {
 
-    /** How a file encrypted with ansible-vault starts. */
+    /** The prefix of a file that is encrypted with ansible-vault. */
     static final String VAULT = "$ANSIBLE_VAULT;";
 
     private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
@@ -36,7 +36,10 @@ record AnsibleVariableFiles(InventoryFiles files, Inventory inventory) {
         return variables;
     }
 
-    /** Ansible takes the first of NAME, NAME.yml, NAME.yaml and NAME.json, which may be a directory. */
+    /**
+     * Returns the variable files of a group or host. Ansible uses the first of NAME, NAME.yml, NAME.yaml and NAME.json,
+     * which may be a directory.
+     */
     private List<Path> filesOf(Path directory, String name) {
         if (!Files.isDirectory(directory) || name.contains("/") || name.contains("\0") || name.startsWith(".")) {
             return List.of();

@@ -49,9 +49,11 @@ public record Example(String name, String summary, String firstCommand) {
         return ALL.stream().filter(example -> example.name.equals(name)).findFirst();
     }
 
-    /** The text of each file by its relative path. No file refers to anything outside the example's directory. */
+    /**
+     * Returns the text of each file by its relative path. No file refers to anything outside the example's directory.
+     */
     SortedMap<String, String> files() {
-        URL examples = Objects.requireNonNull(Example.class.getResource("examples"), "the examples are not packed");
+        URL examples = Objects.requireNonNull(Example.class.getResource("examples"), "the examples are missing from the class path");
         try {
             URI uri = examples.toURI();
             if (!uri.getScheme().equals("jar")) {
@@ -66,7 +68,7 @@ public record Example(String name, String summary, String firstCommand) {
                 return files(contents.getPath(Example.class.getPackageName().replace('.', '/'), "examples"));
             }
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the example " + name + " from " + examples, unreadable);
+            throw new UncheckedIOException("Cannot read the example " + name + " from " + examples, unreadable);
         } catch (URISyntaxException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 /** Writes an example into a directory, creating it if necessary. It never overwrites a file, and writes nothing if one is in the way. */
 public record ExampleWriter(Path directory) {
 
-    /** Relative paths of the files that were created, that gained lines, and that existed and were left alone. */
+    /**
+     * The relative paths of the files that were created, that were appended to, and that already existed and were left
+     * unchanged.
+     */
     public record Result(List<String> created, List<String> extended, List<String> kept) {}
 
     private static final String README = "README.md";
@@ -50,7 +53,10 @@ public record ExampleWriter(Path directory) {
         return result;
     }
 
-    /** Any other topology file is a conflict too: skep would read it together with the example. */
+    /**
+     * Fails if a file is in the way. Any other topology file is a conflict too, because skep would read it together
+     * with the example.
+     */
     private void refuseConflicts(Example example, Set<String> files) throws IOException {
         if (!Files.isDirectory(directory)) {
             if (Files.exists(directory)) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names with ranges in them, as Ansible writes them: {@code web[01:03].example.org}, {@code db-[a:c]}, {@code n[1:9:2]}. */
+/**
+ * Expands Ansible host patterns with ranges, such as {@code web[01:03].example.org}, {@code db-[a:c]} and {@code
+ * n[1:9:2]}.
+ */
 final class HostRange {
 
     private static final Pattern RANGE = Pattern.compile("\\[(\\d+|[a-zA-Z]):(\\d+|[a-zA-Z])(?::(\\d{1,9}))?]");
@@ -15,7 +18,7 @@ final class HostRange {
 
     private HostRange() {}
 
-    /** All names that are meant. */
+    /** Returns all host names that the pattern expands to. */
     static List<String> names(String pattern, String place) {
         if (pattern.length() > LONGEST) {
             throw new UserError(place + ": a host name may have at most " + LONGEST + " characters.");
@@ -24,7 +27,7 @@ final class HostRange {
         if (!matcher.find()) {
             if (pattern.indexOf('[') >= 0) {
                 throw new UserError(
-                        place + ": \"" + pattern + "\" has a range that is not understood; one is [1:3] or [a:c].");
+                        place + ": \"" + pattern + "\" has an invalid range. Expected a range such as [1:3] or [a:c].");
             }
             return List.of(pattern);
         }
@@ -54,7 +57,7 @@ final class HostRange {
         int first = numbers && fits ? Integer.parseInt(from) : from.charAt(0);
         int last = numbers && fits ? Integer.parseInt(to) : to.charAt(0);
         if (!fits || first > last || (last - first) / step > MOST) {
-            throw new UserError(place + ": the range " + range.group() + " names no hosts, or too many.");
+            throw new UserError(place + ": the range " + range.group() + " is empty or too large.");
         }
         boolean padded = numbers && from.length() > 1 && from.startsWith("0");
         List<String> members = new ArrayList<>();

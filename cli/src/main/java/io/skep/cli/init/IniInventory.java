@@ -19,7 +19,11 @@ record IniInventory(String name, String text) {
     private static final Pattern QUOTED = Pattern.compile("(\"[^\"]*\"|'[^']*')\\s*(?:#.*)?");
     private static final Pattern VARIABLE = Pattern.compile("([^\\s=]+)\\s*=\\s*(.*)");
 
-    /** Adds the file's groups. A line that is not understood is a {@link UserError} with its place. */
+    /**
+     * Adds the file's groups to the inventory.
+     *
+     * @throws UserError if a line is invalid; the message includes its location
+     */
     void read(Inventory inventory) {
         String group = Inventory.UNGROUPED;
         String part = "hosts";
@@ -35,7 +39,7 @@ record IniInventory(String name, String text) {
                     || (line.startsWith("[") && !BRACKETED_HOST.matcher(line).lookingAt())) {
                 if (!section.matches()) {
                     throw new UserError(
-                            place + ": this is no section; one is [group], [group:vars] or [group:children].");
+                            place + ": invalid section header. Expected [group], [group:vars] or [group:children].");
                 }
                 group = section.group(1);
                 part = section.group(2) == null ? "hosts" : section.group(2);
@@ -45,7 +49,7 @@ record IniInventory(String name, String text) {
                 case "hosts" -> host(inventory, group, line, place);
                 case "vars" -> variable(inventory, group, line, place);
                 case "children" -> inventory.child(group, withoutComment(line));
-                default -> throw new UserError(place + ": there is no section [" + group + ":" + part + "].");
+                default -> throw new UserError(place + ": unknown section type in [" + group + ":" + part + "].");
             }
         }
     }
@@ -56,7 +60,7 @@ record IniInventory(String name, String text) {
         for (String word : words.subList(1, words.size())) {
             int equals = word.indexOf('=');
             if (equals <= 0) {
-                throw new UserError(place + ": \"" + word + "\" is no variable; one is written name=value.");
+                throw new UserError(place + ": \"" + word + "\" is not a variable assignment. Expected name=value.");
             }
             variables.put(
                     word.substring(0, equals),
@@ -68,7 +72,7 @@ record IniInventory(String name, String text) {
     private static void variable(Inventory inventory, String group, String line, String place) {
         Matcher matcher = VARIABLE.matcher(line);
         if (!matcher.matches()) {
-            throw new UserError(place + ": this is no variable; one is written name=value.");
+            throw new UserError(place + ": invalid variable assignment. Expected name=value.");
         }
         Matcher quoted = QUOTED.matcher(matcher.group(2));
         String value = quoted.matches() ? quoted.group(1) : withoutComment(matcher.group(2));
@@ -107,7 +111,7 @@ record IniInventory(String name, String text) {
             }
         }
         if (quote != 0) {
-            throw new UserError(place + ": a quote " + quote + " does not end.");
+            throw new UserError(place + ": missing closing quote " + quote + ".");
         }
         if (begun) {
             words.add(word.toString());

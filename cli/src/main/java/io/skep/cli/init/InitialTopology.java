@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A topology in HCL that makes a swarm of machines; {@code managers} are those of them that manage it. Pure. */
+/**
+ * Renders an HCL topology that forms a swarm of the given machines, with {@code managers} as its managers. Has no side
+ * effects.
+ */
 public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> managers) {
 
-    /** The file, laid out. */
+    /** Returns the formatted content of the file. */
     public String of(String file) {
         StringBuilder text = new StringBuilder();
         List<InventoryHost> waiting = new ArrayList<>(managers);

@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An Ansible inventory: hosts in groups, groups in groups, and variables of both, with Ansible's precedence. What is not used is
- * remarked on, with its place. Used by one thread.
+ * An Ansible inventory: hosts, nested groups and their variables, with Ansible's precedence rules. Everything that is
+ * ignored produces a note with its location. Not thread-safe.
  */
 public final class Inventory {
 
-    /** The group of every host. */
+    /** The group that contains every host. */
     static final String ALL = "all";
 
-    /** The group of hosts that are in no other. */
+    /** The group of the hosts that are in no other group. */
     static final String UNGROUPED = "ungrouped";
 
     private static final Pattern MANAGERS = Pattern.compile("(?i)(docker[-_]?)?(swarm[-_]?)?managers?");
@@ -32,9 +32,9 @@ public final class Inventory {
             Pattern.compile("(?:\\[(?=[^]]*:[^]]*:)(.+)]|((?:[^:\\[\\]]++|\\[[^]]*+])++)):(\\d+)");
 
     /**
-     * What a variable is set to.
+     * The value of a variable, with the location where it is set.
      *
-     * @param opaque whether it is encrypted or a collection, so that {@code value} is empty
+     * @param opaque whether the value is encrypted or a collection, in which case {@code value} is empty
      */
     record Setting(String value, String place, boolean opaque) {
 
@@ -42,7 +42,7 @@ public final class Inventory {
             this(value, place, false);
         }
 
-        /** The text without one pair of enclosing quotes. */
+        /** Returns the text without one pair of enclosing quotes. */
         static String unquoted(String text) {
             boolean quoted = text.length() > 1
                     && (text.startsWith("\"") || text.startsWith("'"))
@@ -56,7 +56,7 @@ public final class Inventory {
         private final Set<String> parents = new LinkedHashSet<>();
         private final Map<String, Setting> variables = new LinkedHashMap<>();
 
-        /** From group_vars or host_vars. */
+        /** The variables from group_vars or host_vars. */
         private final Map<String, Setting> fromFiles = new LinkedHashMap<>();
     }
 
@@ -70,11 +70,11 @@ public final class Inventory {
         boolean hasPort = port.matches();
         String names = !hasPort ? pattern : port.group(1) == null ? port.group(2) : port.group(1);
         if (names.isBlank() || (names.endsWith(":") && !names.endsWith("::"))) {
-            throw new UserError(place + ": \"" + pattern + "\" is not a host; write NAME or NAME:PORT.");
+            throw new UserError(place + ": \"" + pattern + "\" is not a valid host. Expected NAME or NAME:PORT.");
         }
         group(group);
         for (String name : HostRange.names(names, place)) {
-            // As in Ansible, a port counts only where the host is first named.
+            // As in Ansible, a port applies only where the host is first listed.
             boolean first = !hosts.containsKey(name);
             Member host = hosts.computeIfAbsent(name, _ -> new Member());
             if (hasPort && first) {
@@ -111,7 +111,7 @@ public final class Inventory {
         hosts.computeIfAbsent(host, _ -> new Member()).fromFiles.putAll(variables);
     }
 
-    /** A value of ansible.cfg, which counts where no variable is set. */
+    /** Adds a default from ansible.cfg, which applies if the variable is not set. */
     void fallback(String name, Setting setting) {
         fallbacks.put(name, setting);
     }
@@ -133,19 +133,22 @@ public final class Inventory {
         return groups.computeIfAbsent(name, _ -> new Member());
     }
 
-    /** What was read and is not in the topology, as sentences with their places; asked for after {@link #machines}. */
+    /**
+     * Returns notes, with locations, about input that is not reflected in the topology. Call this after {@link
+     * #machines}.
+     */
     public List<String> remarks() {
         return List.copyOf(remarks);
     }
 
-    /** The machines, in the order in which they are written. */
+    /** Returns the hosts in the order in which the inventory lists them. */
     public List<InventoryHost> machines() {
         List<InventoryHost> machines = new ArrayList<>();
         hosts.forEach((name, host) -> machine(name, host).ifPresent(machines::add));
         return machines;
     }
 
-    /** The names of the hosts in a group such as {@code managers} or {@code swarm_managers}. */
+    /** Returns the names of the hosts in a group such as {@code managers} or {@code swarm_managers}. */
     public Set<String> managers() {
         Set<String> managers = new LinkedHashSet<>();
         hosts.forEach((name, host) -> {
@@ -160,7 +163,7 @@ public final class Inventory {
         InventoryVariables known = new InventoryVariables(merged(host));
         Optional<String> excluded = known.exclusion();
         if (excluded.isPresent()) {
-            remark("The host " + name + " " + excluded.get() + " and is left out.");
+            remark("The host " + name + " " + excluded.get() + " and is skipped.");
             return Optional.empty();
         }
         known.unused().forEach(this::remark);
@@ -183,7 +186,7 @@ public final class Inventory {
         return merged;
     }
 
-    /** The groups of a host, the one with the lowest precedence first: by depth, priority and name. */
+    /** Returns a host's groups in ascending precedence: by depth, then priority, then name. */
     private List<String> ancestors(Member host) {
         Map<String, Integer> depths = new HashMap<>(Map.of(ALL, 0));
         List<String> named = host.parents.stream()
@@ -203,14 +206,14 @@ public final class Inventory {
         return setting != null && setting.value().matches("-?\\d{1,9}") ? Integer.parseInt(setting.value()) : 1;
     }
 
-    /** How deep a group is below {@code all}; its parents are noted on the way. */
+    /** Returns a group's depth below {@code all}, and records the depths of its ancestors. */
     private int depth(String name, Map<String, Integer> depths, List<String> below) {
         Integer known = depths.get(name);
         if (known != null) {
             return known;
         }
         if (below.contains(name)) {
-            throw new UserError("The groups " + String.join(", ", below) + " of the inventory hold each other.");
+            throw new UserError("The inventory groups " + String.join(", ", below) + " contain each other in a cycle.");
         }
         if (below.size() > YamlValue.DEEPEST) {
             throw YamlValue.tooDeep("The group " + name);

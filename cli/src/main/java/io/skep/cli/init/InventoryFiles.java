@@ -25,7 +25,7 @@ record InventoryFiles(Path directory) {
         return directory.resolve(written).normalize();
     }
 
-    /** The name for messages. */
+    /** Returns the file's name for use in messages. */
     String name(Path file) {
         return (file.startsWith(directory) ? directory.relativize(file) : file).toString();
     }
@@ -42,7 +42,10 @@ record InventoryFiles(Path directory) {
         }
     }
 
-    /** The files in a directory and its subdirectories, sorted. Only entries whose names pass the filter are visited. */
+    /**
+     * Returns the files in a directory and its subdirectories, sorted. Only entries whose names pass the filter are
+     * visited.
+     */
     List<Path> below(Path start, Predicate<String> filter) {
         List<Path> found = new ArrayList<>();
         collect(start, filter, new HashSet<>(), found);

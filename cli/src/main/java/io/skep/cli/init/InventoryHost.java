@@ -4,13 +4,13 @@ import io.skep.drivers.generic.sshconfig.SshDestination;
 import java.util.Optional;
 
 /**
- * A machine that was found.
+ * A machine from an inventory or from the command line.
  *
- * @param name what it is called there
- * @param user whom to log in as; empty: nothing says it, so it is root
- * @param key private key file; empty: the SSH agent's keys
- * @param port of its SSH server
- * @param knownHosts the file that is to list its host key; empty: the person's own
+ * @param name its name in the inventory
+ * @param user the SSH user, or empty for root
+ * @param key the private key file, or empty to use the SSH agent's keys
+ * @param port the SSH port
+ * @param knownHosts the known_hosts file for its host key, or empty for the user's default file
  */
 public record InventoryHost(
         String name,
@@ -22,7 +22,7 @@ public record InventoryHost(
 
     private static final int USUAL_PORT = 22;
 
-    /** One as it is typed, {@code ssh://ann@192.0.2.1:2222}. */
+    /** Parses an address such as {@code ssh://ann@192.0.2.1:2222}. */
     public static InventoryHost typed(String text, Optional<String> key) {
         SshDestination hop = SshDestination.of(text.replaceFirst("/$", ""), "The address");
         return new InventoryHost(hop.host(), hop.host(), hop.user(), key, hop.port().orElse(USUAL_PORT), Optional.empty());
@@ -32,7 +32,9 @@ public record InventoryHost(
         return port == USUAL_PORT;
     }
 
-    /** How its host key is read, to be compared and kept. */
+    /**
+     * Returns the command that fetches the host key and adds it to the known_hosts file, where the user can verify it.
+     */
     public String keyscan() {
         return "ssh-keyscan " + (usualPort() ? "" : "-p " + port + " ") + address + " >> "
                 + knownHosts.orElse("~/.ssh/known_hosts");

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The variables that count for one host of an inventory. Pure. */
+/** The effective variables of one inventory host. Has no side effects. */
 record InventoryVariables(Map<String, Inventory.Setting> all) {
 
     static final String PRIORITY = "ansible_group_priority";
 
-    // Of two spellings, Ansible prefers the one with ssh.
+    // If both spellings are set, Ansible prefers the one with "ssh".
     private static final List<String> ADDRESS = List.of("ansible_ssh_host", "ansible_host");
     private static final List<String> USER = List.of("ansible_ssh_user", "ansible_user");
     private static final List<String> PORT = List.of("ansible_ssh_port", "ansible_port");
@@ -38,44 +38,41 @@ record InventoryVariables(Map<String, Inventory.Setting> all) {
         return setting(PORT).map(setting -> {
             int port = setting.value().matches("\\d{1,5}") ? Integer.parseInt(setting.value()) : 0;
             if (port < 1 || port > 65535) {
-                throw new UserError(setting.place() + ": \"" + setting.value() + "\" is no port.");
+                throw new UserError(setting.place() + ": \"" + setting.value() + "\" is not a valid port.");
             }
             return port;
         });
     }
 
-    /** Why the host cannot be part of a topology, as the predicate of a sentence; empty if it can. */
+    /** Returns why the host cannot be part of a topology, phrased to follow "The host NAME", or empty if it can. */
     Optional<String> exclusion() {
         String connection = first(List.of(CONNECTION)).orElse("ssh");
         String plugin = connection.substring(connection.lastIndexOf('.') + 1);
         if (plugin.equals("local")) {
-            return Optional.of("is this machine itself (ansible_connection = local)");
+            return Optional.of("is the local machine (ansible_connection = local)");
         }
         if (!SSH.contains(plugin)) {
-            return Optional.of("is not reached over SSH (ansible_connection = " + connection + ")");
+            return Optional.of("does not use SSH (ansible_connection = " + connection + ")");
         }
         return first(List.of("ansible_shell_type"))
                 .filter(shell -> shell.equals("powershell") || shell.equals("cmd"))
                 .map(shell -> "runs Windows (ansible_shell_type = " + shell + ")");
     }
 
-    /** What is left out, as sentences. */
+    /** Returns a note for each variable that is ignored. */
     List<String> unused() {
         List<String> unused = new ArrayList<>();
         all.forEach((name, setting) -> {
             if (SECRET.contains(name)) {
-                unused.add(setting.place() + ": " + name
-                        + " is a secret and is left out; write password or sudo_password ="
-                        + " var.NAME in the driver block, with a sensitive variable.");
+                unused.add(setting.place() + ": " + name + " is a secret and is ignored. Set password or sudo_password =" + " var.NAME in the driver block, using a sensitive variable.");
             } else if (name.matches("ansible_ssh_(common_|extra_)?args")) {
-                unused.add(setting.place() + ": the ssh options in " + name
-                        + " are left out; for a bastion, add a jump block or ssh_config to the driver block.");
+                unused.add(setting.place() + ": the ssh options in " + name + " are ignored. For a bastion, add a jump block or ssh_config to the driver block.");
             } else if (setting.opaque() && used(name)) {
-                unused.add(setting.place() + ": " + name + " is encrypted or not plain text and is left out.");
+                unused.add(setting.place() + ": " + name + " is encrypted or not plain text and is ignored.");
             } else if (computed(setting)) {
-                unused.add(setting.place() + ": " + name + " is computed by Ansible and is left out.");
+                unused.add(setting.place() + ": " + name + " is an Ansible template and is ignored.");
             } else if (!used(name)) {
-                unused.add(setting.place() + ": " + name + " means nothing here and is left out.");
+                unused.add(setting.place() + ": " + name + " has no equivalent in skep and is ignored.");
             }
         });
         return unused;

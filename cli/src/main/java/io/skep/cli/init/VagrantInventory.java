@@ -7,13 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The machines of {@code vagrant ssh-config}, which prints an OpenSSH configuration with a section for each. */
+/**
+ * Reads the output of {@code vagrant ssh-config}, which is an OpenSSH configuration with a section for each machine.
+ */
 public record VagrantInventory(String name, String text, LocalUser person) {
 
-    /** Vagrant has ssh accept every host key; here they are kept in a file beside the topology. */
+    /** Vagrant makes ssh accept any host key. skep instead keeps the keys in this file, next to the topology. */
     private static final String KNOWN_HOSTS = "known_hosts";
 
-    /** In the order in which they are printed. */
+    /** Returns the machines in the order in which Vagrant prints them. */
     public List<InventoryHost> machines() {
         List<InventoryHost> machines = new ArrayList<>();
         for (String host : SshHostConfig.named(name, text)) {

@@ -18,7 +18,10 @@ final class YamlInventory {
         this.inventory = inventory;
     }
 
-    /** Adds the file's groups. What is not understood is a {@link io.skep.plans.failure.UserError} with its place. */
+    /**
+     * Adds the file's groups to the inventory. Invalid input causes a {@link io.skep.plans.failure.UserError} that
+     * includes its location.
+     */
     void read(String name, String text) {
         YamlValue.parse(name, text).entries().forEach((group, definition) -> group(group, definition, 0));
     }
@@ -28,7 +31,7 @@ final class YamlInventory {
             throw YamlValue.tooDeep(definition.place());
         }
         if (definition.text().isPresent()) {
-            inventory.remark(definition.place() + ": \"" + group + "\" is not a group and is left out.");
+            inventory.remark(definition.place() + ": \"" + group + "\" is not a group and is ignored.");
             return;
         }
         if (!read.add(new Definition(group, definition.node()))) {
@@ -40,7 +43,7 @@ final class YamlInventory {
                 case "vars" -> value.settings().forEach((name, setting) -> inventory.variable(group, name, setting));
                 case "children" -> children(group, value, depth);
                 default ->
-                    inventory.remark(value.place() + ": \"" + part + "\" is no part of a group and is left out.");
+                    inventory.remark(value.place() + ": \"" + part + "\" is not a valid key in a group and is ignored.");
             }
         });
     }

@@ -1,4 +1,7 @@
-/** Writes a first topology for machines that are there: those typed, Vagrant's, or those of an Ansible inventory. */
+/**
+ * Writes an initial topology, either from a bundled example or for existing machines. The machines come from the
+ * command line, from Vagrant or from an Ansible inventory.
+ */
 @NullMarked
 package io.skep.cli.init;
 

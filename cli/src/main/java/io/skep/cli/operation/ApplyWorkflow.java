@@ -39,7 +39,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** From a topology or a plan to done: show, ask, do, and say what came of it and what to type next. */
+/**
+ * Takes a topology or a plan through an apply: shows the plan, asks for approval, applies it, and reports the result
+ * and the next step.
+ */
 public final class ApplyWorkflow {
     private final CommandSession work;
     private final OutputOptions shown;
@@ -50,7 +53,11 @@ public final class ApplyWorkflow {
         this(work, shown, approved, true);
     }
 
-    /** The same; {@code looksOver}: whether hosts are looked over first. */
+    /**
+     * Creates a workflow.
+     *
+     * @param looksOver whether to run the preflight checks before the first step
+     */
     public ApplyWorkflow(CommandSession work, OutputOptions shown, boolean approved, boolean looksOver) {
         this.work = work;
         this.shown = shown;
@@ -71,14 +78,14 @@ public final class ApplyWorkflow {
             return ExitCode.SUCCESS;
         }
         if (work.options().expectsNothing()) {
-            work.report().advice("There are changes, and none were expected. Nothing was done.");
+            work.report().advice("The plan has changes, but -expect-no-changes is set. Nothing was changed.");
             return ExitCode.CHANGES;
         }
         String operation = destroy ? "destroy" : "apply";
         LocalChanges local = LocalChanges.neededBy(plan);
         local.announce(work.report());
         if (!approved && !new ApprovalPrompt(work.skep().around(), shown).agrees(work, operation, plan)) {
-            work.report().advice("Nothing was done.");
+            work.report().advice("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         return apply(plan, project.resolving(), operation, local);
@@ -90,7 +97,7 @@ public final class ApplyWorkflow {
         LocalChanges local = LocalChanges.neededBy(plan);
         local.announce(work.report());
         if (!approved && !local.approvedBy(work.skep().around(), shown)) {
-            work.report().advice("Nothing was done.");
+            work.report().advice("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         return apply(plan, resolving, operation, local);
@@ -108,7 +115,7 @@ public final class ApplyWorkflow {
             ssh.write(outcome.state());
             new DockerContexts(work.skep()).follow(outcome.state());
         } catch (UncheckedIOException | UserError unwritable) {
-            // The cluster is as asked for; only a convenience is missing.
+            // Only warn: the cluster is unaffected, and these files are just a convenience.
             work.report()
                     .advice("Warning: " + unwritable.getMessage()
                             + (unwritable.getCause() == null ? "" : ": " + unwritable.getCause()));
@@ -160,13 +167,6 @@ public final class ApplyWorkflow {
                 .filter(each -> each.step().endsWith("/conditions"))
                 .map(each -> "\n" + each.address() + ": " + each.error())
                 .collect(Collectors.joining());
-        return conditions + "\n" + why + " after " + took + ": of the steps, "
-                + outcome.done().size() + " done, "
-                + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not begun.\n"
-                + (outcome.missed().isPresent()
-                        ? "Completed steps are in the state. Fix the cause shown above, then run:\n  "
-                        : "What is done is recorded. To go on from there, type:\n  ")
-                + work.skep().typed() + " " + operation + (looksOver ? "" : " -skip-preflight")
-                + work.options().typedAgain(plan.variables().keySet());
+        return conditions + "\n" + why + " after " + took + ". Steps: " + outcome.done().size() + " completed, " + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not started.\n" + (outcome.missed().isPresent() ? "Completed steps are in the state. Fix the cause shown above, then run:\n  " : "Completed steps are in the state. To resume, run:\n  ") + work.skep().typed() + " " + operation + (looksOver ? "" : " -skip-preflight") + work.options().typedAgain(plan.variables().keySet());
     }
 }

@@ -9,19 +9,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The recorded hosts that were typed, by name or address. */
+/** Resolves host names or addresses from the command line to hosts in the state. */
 public final class HostSelection {
 
     private HostSelection() {}
 
-    /** All of them; one that is not recorded is an error that names those that are. */
+    /**
+     * Returns the addresses of the named hosts.
+     *
+     * @throws UserError if a host is not in the state; the message lists those that are
+     */
     public static SortedSet<Address> of(ReadContext window, Collection<String> names) {
         Collection<Address> known = window.outputs("host").keySet();
         SortedSet<Address> hosts = new TreeSet<>();
         for (String name : names) {
             hosts.add(HostLookup.among(known, name)
-                    .orElseThrow(() -> new UserError("No host is called " + name + ". Hosts: "
-                            + known.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".")));
+                    .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Available hosts: " + known.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".")));
         }
         return hosts;
     }

@@ -27,19 +27,21 @@ record LocalChanges(List<LocalSetup> setups) {
         }
     }
 
-    /** Asks about these changes alone. True without asking when there are none. */
+    /** Asks for approval of only these changes. Returns true without asking if there are none. */
     boolean approvedBy(CommandContext around, OutputOptions shown) {
         if (setups.isEmpty()) {
             return true;
         }
         if (!shown.mayAsk()) {
-            throw new UserError("These changes to this machine need approval, so nothing was done:\n" + list()
-                    + "\nRun the command again with -auto-approve.");
+            throw new UserError("These changes to this machine need approval, so nothing was changed:\n" + list() + "\nRun the command again with -auto-approve.");
         }
         return ConfirmationPrompt.yes(around, "\nChange this machine?").agrees("the same command with -auto-approve");
     }
 
-    /** Makes the changes as the first preflight step, so that a stale plan or a held lock installs nothing. */
+    /**
+     * Returns a preflight that makes the changes before running the next one, so that a stale plan or a held lock
+     * installs nothing.
+     */
     Preflight before(Preflight next, Reporter report) {
         return (plan, context) -> {
             for (LocalSetup setup : setups) {

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The hosts of a topology as they were seen, for commands that look at nothing else of it and need no state.
+ * The refreshed hosts of a topology, for commands that read no other resources and need no state.
  *
- * @param state what is recorded; nothing where there is no state yet
- * @param window to look further through
+ * @param state the state, which is empty if none exists yet
+ * @param window the context for further reads
  */
 public record RefreshedHosts(State state, SortedMap<Address, Observed> seen, ReadContext window) {
 
-    /** Looks at all hosts, several at once. */
+    /** Refreshes all hosts concurrently. */
     public static RefreshedHosts of(CommandSession work, Topology topology, LoadedTopology project) throws InterruptedException {
         TreeMap<Address, Resource> hosts = new TreeMap<>(topology.resources());
         hosts.keySet().removeIf(each -> !each.kind().equals("host"));
@@ -37,7 +37,7 @@ public record RefreshedHosts(State state, SortedMap<Address, Observed> seen, Rea
         return new RefreshedHosts(state, seen, looker.window(state, looked));
     }
 
-    /** The hosts the topology asks for, be they there or not. */
+    /** Returns the hosts that the topology declares, whether or not they exist. */
     public SortedSet<Address> hosts() {
         return new TreeSet<>(seen.keySet());
     }

@@ -9,17 +9,23 @@ import io.skep.plans.remote.Endpoint;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A recorded host as people type it: by its name, by its address {@code host.bravo}, or by the address it is reached at. */
+/**
+ * A host in the state that the user selected by name, by resource address ({@code host.bravo}) or by network address.
+ */
 public record SelectedHost(String name, ResourceState recorded) {
 
-    /** The one that is meant; where there is none a {@link UserError} says which there are. */
+    /**
+     * Finds the host that the argument refers to.
+     *
+     * @throws UserError if there is none; the message suggests or lists the available hosts
+     */
     public static SelectedHost named(String typed, Optional<State> state) {
         SortedMap<String, ResourceState> hosts = SshConfig.recorded(
                 state.orElseThrow(
                         () -> new UserError(
-                                "Nothing is recorded here: no host is known. To make or adopt those of the topology, type: skep apply")));
+                                "No state exists yet, so no hosts are known. Run `skep apply` to create or import the topology's hosts.")));
         if (hosts.isEmpty()) {
-            throw new UserError("No host that is recorded here can be logged in to; simulated ones have no SSH.");
+            throw new UserError("The state has no host that accepts SSH connections. Simulated hosts do not support SSH.");
         }
         ResourceState exactly = hosts.get(typed);
         if (exactly != null) {
@@ -29,10 +35,7 @@ public record SelectedHost(String name, ResourceState recorded) {
                 .filter(each -> is(each.getValue(), typed))
                 .map(each -> new SelectedHost(each.getKey(), each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError("There is no host " + typed + "."
-                        + Suggestions.to(typed, hosts.keySet())
-                                .map(word -> " Did you mean " + word + "?")
-                                .orElse(" There are: " + String.join(", ", hosts.keySet()))));
+                .orElseThrow(() -> new UserError("Host " + typed + " is not in the state." + Suggestions.to(typed, hosts.keySet()).map(word -> " Did you mean " + word + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
     }
 
     private static boolean is(ResourceState host, String typed) {

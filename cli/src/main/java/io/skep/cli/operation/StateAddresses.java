@@ -7,11 +7,16 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Optional;
 
-/** The addresses in a state that a word on the command line means. */
+/** Resolves command-line arguments to resource addresses. */
 public final class StateAddresses {
     private StateAddresses() {}
 
-    /** One address, all instances of {@code kind.name}, or all in {@code module.name}; an error where nothing is recorded of it. */
+    /**
+     * Returns the matching addresses in the state: one address, all instances of {@code kind.name}, or everything in
+     * {@code module.name}.
+     *
+     * @throws UserError if nothing matches
+     */
     public static List<Address> meantBy(String typed, State state) {
         List<Address> meant = state.resources().keySet().stream()
                 .filter(address -> address.toString().equals(typed)
@@ -19,14 +24,7 @@ public final class StateAddresses {
                         || typed.equals(withoutKey(address).toString()))
                 .toList();
         if (meant.isEmpty()) {
-            throw new UserError("Nothing is recorded of " + typed + "."
-                    + Suggestions.to(
-                                    typed,
-                                    state.resources().keySet().stream()
-                                            .map(Address::toString)
-                                            .toList())
-                            .map(close -> " Did you mean " + close + "?")
-                            .orElse(" skep state list shows all there is."));
+            throw new UserError(typed + " is not in the state." + Suggestions.to(typed, state.resources().keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
         }
         return meant;
     }
@@ -35,12 +33,12 @@ public final class StateAddresses {
         return new Address(address.module(), address.kind(), address.name(), Optional.empty());
     }
 
-    /** A new address as typed. */
+    /** Parses an address, which need not be in the state. */
     public static Address parsed(String typed) {
         try {
             return Address.parse(typed);
         } catch (IllegalArgumentException wrong) {
-            throw new UserError(wrong.getMessage() + ". In a shell, put quotes around it: 'host.web[\"a\"]'", wrong);
+            throw new UserError(wrong.getMessage() + ". In a shell, quote the address: 'host.web[\"a\"]'", wrong);
         }
     }
 }

@@ -8,11 +8,13 @@ import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.failure.UserError;
 import java.util.function.UnaryOperator;
 
-/** A change of what is recorded, and of nothing else: under the lock, with a serial and a generation of its own. */
+/** Modifies only the state, not real resources. Each update holds the lock and gets its own serial and generation. */
 public final class StateUpdate {
     private StateUpdate() {}
 
-    /** Makes it, unless it changes nothing or is only tried; returns what the state is, or would be. */
+    /**
+     * Applies a change and returns the resulting state. Nothing is written in a dry run, or if the state is unchanged.
+     */
     public static State make(SkepCommand skep, LockOptions options, String operation, boolean tried, UnaryOperator<State> change)
             throws InterruptedException {
         BackendStateStore store = skep.store();
@@ -24,6 +26,6 @@ public final class StateUpdate {
     }
 
     public static UserError nothingYet() {
-        return new UserError("Nothing was applied here yet, so nothing is recorded. To begin, type: skep apply");
+        return new UserError("No state exists yet. Run `skep apply` first.");
     }
 }

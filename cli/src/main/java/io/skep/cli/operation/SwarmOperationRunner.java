@@ -32,7 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** An operation on the swarm: looks at it, does steps with lock and journal, and says what came of them. */
+/**
+ * Runs an operation on the swarm: refreshes it, executes steps under the state lock and with a journal, and reports the
+ * result.
+ */
 public final class SwarmOperationRunner {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -47,23 +50,22 @@ public final class SwarmOperationRunner {
         this.now = work.skep().around().pace().now();
     }
 
-    /** When it began. */
+    /** Returns the time at which the operation started. */
     public Instant now() {
         return now;
     }
 
-    /** The same as a part of names. */
+    /** Returns the start time in a format that can be used in names. */
     public String stamp() {
         return STAMP.format(now);
     }
 
-    /** What is recorded; where that is nothing it is said. */
+    /** Loads the state. If it has no resources, prints a hint and returns empty. */
     public Optional<State> state() {
         Optional<State> state =
                 work.store().load().filter(found -> !found.resources().isEmpty());
         if (state.isEmpty()) {
-            say("Nothing is recorded here: no host and no swarm. To make them, type: "
-                    + work.skep().typed() + " apply");
+            say("The state has no hosts and no swarm. Run `" + work.skep().typed() + " apply` to create them.");
         }
         return state;
     }
@@ -72,7 +74,7 @@ public final class SwarmOperationRunner {
         return new RefreshOperation(setting()).tell(state);
     }
 
-    /** What it takes to take down everything of a lost state; where there is no such plan, it is said why. */
+    /** Plans the destruction of everything in a lost state. If planning fails, reports the errors and returns empty. */
     public Optional<Plan> destruction(Topology topology, OrphanStateStore lost) throws InterruptedException {
         PlanResult planning = new PlanOperation(lost.in(setting())).tell(topology, PlanOptions.DESTROY);
         if (planning.plan().isEmpty()) {
@@ -81,7 +83,10 @@ public final class SwarmOperationRunner {
         return planning.plan();
     }
 
-    /** Does steps one after the other; empty where all are done, else the exit code, and what to type is said. */
+    /**
+     * Executes the steps in order. Returns empty if all succeed. Otherwise returns the exit code and, unless the
+     * operation was refused, prints the command that resumes it.
+     */
     public Optional<ExitCode> carriedOut(List<Step> steps, String typed) throws InterruptedException {
         State state = work.store().load().orElseThrow();
         Plan plan = OperationPlan.of(state, steps);
@@ -89,7 +94,11 @@ public final class SwarmOperationRunner {
         return carriedOut(plan, UnaryOperator.identity(), typed);
     }
 
-    /** The same with a plan, for the state that {@code where} puts in place of the topology's. */
+    /**
+     * Applies a plan, with the same result as executing steps.
+     *
+     * @param where adapts the operation's context, for example to use a state other than the topology's
+     */
     public Optional<ExitCode> carriedOut(Plan plan, UnaryOperator<OperationContext> where, String typed) throws InterruptedException {
         StopSignal stop = new StopSignal();
         InterruptHandler interruption = new InterruptHandler(work.report().screen(), stop, Thread.currentThread());
@@ -104,18 +113,16 @@ public final class SwarmOperationRunner {
         if (missed == ExitCode.REFUSED) {
             return Optional.of(missed);
         }
-        say("\n" + (outcome.interrupted() ? "Stopped" : "Failed") + ": of the steps, "
-                + outcome.done().size() + " done, " + outcome.failed().size() + " failed, "
-                + outcome.skipped().size() + " not begun. To go on from there, type:\n  " + typed);
+        say("\n" + (outcome.interrupted() ? "Stopped" : "Failed") + ". Steps: " + outcome.done().size() + " completed, " + outcome.failed().size() + " failed, " + outcome.skipped().size() + " not started. To resume, run:\n  " + typed);
         return Optional.of(outcome.interrupted() ? ExitCode.INTERRUPTED : missed);
     }
 
-    /** The window on what is recorded, without a look at all of it. */
+    /** Returns a read context for the state, without refreshing it. */
     public ReadContext recorded(State state) {
         return reach(state).window();
     }
 
-    /** The way to hosts as they are recorded. */
+    /** Returns access to the hosts, using the connection details in the state. */
     public HostAccess reach(State state) {
         return HostAccess.of(setting(), state);
     }
@@ -124,7 +131,7 @@ public final class SwarmOperationRunner {
         return new FileUploader(setting(), survey.window());
     }
 
-    /** Says something that people and scripts without {@code -json} read. */
+    /** Prints a message in the human-readable output. */
     public void say(String text) {
         work.report().advice(text);
     }
@@ -133,7 +140,7 @@ public final class SwarmOperationRunner {
         work.report().diagnostics(warnings.stream().distinct().toList(), Sources.NONE);
     }
 
-    /** Says on the error stream, and to programs, why nothing is done. */
+    /** Reports why the operation was refused, on standard error or in the JSON output. */
     public void refuse(String why) {
         work.report().diagnostics(List.of(Diagnostic.error("Refused", why + ".")), Sources.NONE);
     }

@@ -11,27 +11,26 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What commands have in common that ask the swarm or its hosts something, or have them run what the user types: they take no lock, write
- * nothing, and look at no more than they need.
+ * Runs commands that query the swarm or its hosts, or that execute the user's command there. These commands take no
+ * lock, write no state and read only what they need.
  */
 public final class SwarmQuery {
 
     private SwarmQuery() {}
 
-    /** What is asked. */
+    /** The body of such a command. */
     @FunctionalInterface
     public interface Asked {
         ExitCode through(CommandSession work, HostAccess reach) throws RemoteException, InterruptedException;
     }
 
-    /** Asks it; the result is the exit code. */
+    /** Runs the query and returns the exit code. */
     public static int doing(SessionOptions options, Asked asked) throws Exception {
         return options.doing(work -> work.withTopology((_, project) -> {
             Optional<State> state =
                     work.store().load().filter(found -> !found.resources().isEmpty());
             if (state.isEmpty()) {
-                throw new UserError("Nothing is recorded here: no host and no swarm. To make them, type: "
-                        + work.skep().typed() + " apply");
+                throw new UserError("The state has no hosts and no swarm. Run `" + work.skep().typed() + " apply` to create them.");
             }
             try {
                 return asked.through(

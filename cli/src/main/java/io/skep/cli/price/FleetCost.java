@@ -22,15 +22,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the hosts of a topology cost a month, before a plan is done and after it; those that the plan leaves alone count too.
+ * The monthly cost of a topology's hosts before and after a plan is applied, including the hosts that the plan does not
+ * change.
  *
- * @param prices by which it is counted
- * @param kinds hosts of one price each, in the order of the list
- * @param unpriced hosts that have no price in the list, each with its driver
+ * @param prices the price list that was used
+ * @param kinds the hosts grouped by price, in the order of the price list
+ * @param unpriced the driver of each host that has no price in the list
  */
 public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, String> unpriced) {
 
-    /** Hosts of one price: how many there are before and after. */
+    /** The number of hosts with one price, before and after the plan. */
     public record Kind(Price price, int before, int after) {
 
         public BigDecimal costBefore() {
@@ -47,7 +48,7 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
         unpriced = Collections.unmodifiableSortedMap(new TreeMap<>(unpriced));
     }
 
-    /** Counts the hosts of a plan, and those that are recorded and not in it. */
+    /** Computes the cost of the hosts in a plan, plus those in the state that the plan does not cover. */
     public static FleetCost of(Plan plan, Optional<State> state, PriceList prices) {
         SortedMap<Address, Entries> before = new TreeMap<>();
         state.ifPresent(
@@ -64,7 +65,7 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
             switch (change) {
                 case Change.NoOp _ -> stay(before, after, plan.wanted().get(address));
                 case Change.Create create -> {
-                    // One that an earlier apply began is there already.
+                    // A host that an earlier apply began to create already exists.
                     if (create.resumed()) {
                         before.put(address, create.after());
                     } else {
@@ -87,7 +88,7 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
                     after.remove(address);
                 }
                 case Change.Forget _ -> {
-                    // Whatever is handed over or given up was there; what no apply finished may never have come.
+                    // A forgotten host existed before the plan, unless no apply ever finished creating it.
                     if (pending(state, address)) {
                         before.remove(address);
                     }
@@ -106,7 +107,7 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
         return new FleetCost(prices, kinds, unpriced);
     }
 
-    /** What somebody removed behind skep's back. */
+    /** Returns the resources that were deleted outside skep. */
     private static Set<Address> gone(Plan plan) {
         Set<Address> gone = new HashSet<>();
         for (Change drifted : plan.drift()) {
@@ -122,7 +123,10 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
         return recorded.filter(ResourceState::pending).isPresent();
     }
 
-    /** A plan that only records wants nothing; what is known counts then. */
+    /**
+     * Counts an unchanged resource both before and after. A refresh-only plan has no desired resources, so the spec in
+     * the state is used instead.
+     */
     private static void stay(
             SortedMap<Address, Entries> before, SortedMap<Address, Entries> after, @Nullable Resource wanted) {
         if (wanted != null) {
@@ -144,12 +148,12 @@ public record FleetCost(PriceList prices, List<Kind> kinds, SortedMap<Address, S
         return found;
     }
 
-    /** What all of them cost now. */
+    /** Returns the total monthly cost before the plan is applied. */
     public BigDecimal before() {
         return sum(Kind::costBefore);
     }
 
-    /** What all of them cost once the plan is done. */
+    /** Returns the total monthly cost after the plan is applied. */
     public BigDecimal after() {
         return sum(Kind::costAfter);
     }

@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What one host costs.
+ * The price of one kind of host.
  *
- * @param driver that makes it
- * @param settings of the driver's that it must have; others may be anything
- * @param month in the list's currency
+ * @param driver the driver that creates the host
+ * @param settings the driver settings that the host must have; other settings are ignored
+ * @param month the monthly price, in the price list's currency
  */
 public record Price(String driver, Entries settings, BigDecimal month) {
 
-    /** Whether it is the price of a host with these settings. */
+    /** Returns whether this price applies to a host with the given driver and settings. */
     boolean fits(String made, Entries its) {
         return driver.equals(made)
                 && settings.entries().entrySet().stream()
                         .allMatch(wanted -> its.get(wanted.getKey()).equals(wanted.getValue()));
     }
 
-    /** Such hosts in a few words: {@code aws t3.small eu-central-1}. */
+    /** Returns a short description of the matching hosts, such as {@code aws t3.small eu-central-1}. */
     public String kind() {
         String words = settings.entries().entrySet().stream().map(Price::word).collect(Collectors.joining());
         return driver + words;

@@ -35,12 +35,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Reads a file of prices, in HCL, YAML or JSON: a {@code currency}, and blocks {@code price "DRIVER"} with settings of that driver and a price an
- * {@code hour} or a {@code month}.
+ * Reads a price file in HCL, YAML or JSON. The file has a {@code currency} and {@code price "DRIVER"} blocks, each with
+ * settings of that driver and a price per {@code hour} or per {@code month}.
  */
 public final class PriceFile {
 
-    /** As clouds count: 365 days in twelve parts. */
+    /** The convention of cloud providers: 365 days divided by twelve. */
     private static final BigDecimal HOURS_IN_A_MONTH = BigDecimal.valueOf(730);
 
     private static final String PRICE = "price";
@@ -58,7 +58,11 @@ public final class PriceFile {
         this.evaluator = new Evaluator(Functions.in(folder));
     }
 
-    /** Reads it; everything that is wrong with it is in one {@link UserError}, each with its place. */
+    /**
+     * Reads a price file.
+     *
+     * @throws UserError if the file is invalid; the message lists every problem with its location
+     */
     public static PriceList read(Path folder, Path typed) {
         PriceFile file = new PriceFile(folder);
         Optional<PriceList> list = new DocumentReader(
@@ -66,19 +70,16 @@ public final class PriceFile {
                 .read(folder.resolve(typed), typed.toString())
                 .map(document -> file.list(typed.toString(), document.body()));
         if (file.problems.hasErrors() || list.isEmpty()) {
-            throw new UserError("The prices cannot be read."
-                    + file.problems.list().stream()
-                            .map(Diagnostic::toString)
-                            .collect(Collectors.joining("\n  ", "\n  ", "")));
+            throw new UserError("Cannot read the price file." + file.problems.list().stream().map(Diagnostic::toString).collect(Collectors.joining("\n  ", "\n  ", "")));
         }
         return list.get();
     }
 
     private PriceList list(String name, Body body) {
         Body head = new Body(body.attributes(), List.of(), body.range());
-        Entries values = decoded(head, HEAD, "A file of prices", body.range().atStart());
+        Entries values = decoded(head, HEAD, "A price file", body.range().atStart());
         Body blocks = new Body(List.of(), body.blocks(), body.range());
-        AllowedNames.check("A file of prices", blocks, Set.of(), Set.of(PRICE), problems::add);
+        AllowedNames.check("A price file", blocks, Set.of(), Set.of(PRICE), problems::add);
         List<Price> prices = new ArrayList<>();
         for (Block block : body.blocks(PRICE)) {
             price(block).ifPresent(prices::add);
@@ -88,7 +89,7 @@ public final class PriceFile {
 
     private Optional<Price> price(Block block) {
         if (block.labels().size() != 1) {
-            problems.error("A price without a driver", "It names one: price \"aws\" { ... }.", block.header());
+            problems.error("Missing driver name", "A price block needs one label, the driver's name: price \"aws\" { ... }.", block.header());
             return Optional.empty();
         }
         String driver = block.labels().getFirst().text();
@@ -96,7 +97,7 @@ public final class PriceFile {
         if (schema.isEmpty()) {
             Diagnostic unknown = Diagnostic.error(
                     "Unknown driver",
-                    "There is no driver \"" + driver + "\".",
+                    "Driver \"" + driver + "\" does not exist.",
                     block.labels().getFirst().range());
             problems.add(NameSuggester.hint(driver, drivers.names())
                     .map(unknown::withHint)
@@ -107,7 +108,7 @@ public final class PriceFile {
         if (block.body().attribute(HOUR).isPresent()
                 == block.body().attribute(MONTH).isPresent()) {
             problems.error(
-                    "Not one price", block.title() + " needs \"hour\" or \"month\", and not both.", block.header());
+                    "Invalid price", block.title() + " must set exactly one of \"hour\" and \"month\".", block.header());
         }
         TreeMap<String, Value> settings = new TreeMap<>(written.entries());
         settings.keySet().removeAll(Set.of(HOUR, MONTH));
@@ -116,7 +117,9 @@ public final class PriceFile {
                 .map(month -> new Price(driver, new Entries(settings), month));
     }
 
-    /** Whatever the driver lets one write, none of it needed. */
+    /**
+     * Returns the schema of a price block: all of the driver's attributes, made optional, plus the price attributes.
+     */
     private static Schema withPrices(Schema driver) {
         List<Attribute> all = new ArrayList<>(driver.attributes().stream()
                 .map(each -> Attribute.optional(each.name(), each.type(), each.meaning()))

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The prices that a user gave.
+ * The prices that the user supplied.
  *
- * @param file as it was typed
- * @param currency one word, the same for all
- * @param prices the first that fits a host is its price
+ * @param file the file's path as given on the command line
+ * @param currency the currency of all prices
+ * @param prices the prices in order; the first one that matches a host applies
  */
 public record PriceList(String file, String currency, List<Price> prices) {
 
@@ -24,7 +24,7 @@ public record PriceList(String file, String currency, List<Price> prices) {
     }
 
     Optional<Price> of(String driver, Entries settings) {
-        // A driver without a price is not loaded: its plugin may be gone.
+        // Do not load a driver that has no price, because its plugin may no longer be installed.
         if (prices.stream().noneMatch(price -> price.driver().equals(driver))) {
             return Optional.empty();
         }

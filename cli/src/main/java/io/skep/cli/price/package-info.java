@@ -1,4 +1,4 @@
-/** What the hosts of a plan cost, by prices that the user gives. */
+/** Estimates the monthly cost of a plan's hosts from prices that the user supplies. */
 @NullMarked
 package io.skep.cli.price;
 

@@ -61,7 +61,10 @@ final class SystemRoots extends TrustManagerFactorySpi {
         return pkix.getTrustManagers();
     }
 
-    /** Empty on a system without a bundle, so that plain HTTP still works there: Java's HTTP client sets up TLS either way. */
+    /**
+     * Loads the CA bundle. Returns an empty store if the system has none, so that plain HTTP still works: Java's HTTP
+     * client initializes TLS either way.
+     */
     private KeyStore systemStore() throws KeyStoreException {
         Optional<Path> bundle = Optional.ofNullable(environment.get("SSL_CERT_FILE"))
                 .filter(file -> !file.isEmpty())

@@ -1,4 +1,4 @@
-/** What the Java runtime in the packages of skep is configured with. */
+/** Classes that configure the Java runtime bundled in skep's packages. */
 @NullMarked
 package io.skep.cli.runtime;
 

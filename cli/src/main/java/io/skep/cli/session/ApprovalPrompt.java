@@ -10,7 +10,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Asks whether a plan is to be carried out. Only {@code yes} means yes; a pipe may say it too. */
+/** Asks the user to approve a plan. Only {@code yes} is accepted, and it may come from a pipe. */
 public final class ApprovalPrompt {
     private final CommandContext around;
     private final OutputOptions shown;
@@ -20,15 +20,19 @@ public final class ApprovalPrompt {
         this.shown = shown;
     }
 
-    /** Waits for an answer; where nobody can give one, it is an error that says what to type instead. */
+    /**
+     * Prompts for approval and waits for the answer.
+     *
+     * @throws UserError if no answer can be read; the message shows how to skip approval
+     */
     public boolean agrees(CommandSession work, String operation, Plan plan) {
         if (!shown.mayAsk()) {
             throw unanswered(work, operation, plan);
         }
         String what = operation.equals("destroy")
-                ? "destroy all of this"
-                : plan.terms().mode() == PlanOptions.Mode.REFRESH_ONLY ? "record this" : "do this";
-        work.report().screen().say("\nShall skep " + what + "? Only \"yes\" means yes.");
+                ? "Destroy all of these resources"
+                : plan.terms().mode() == PlanOptions.Mode.REFRESH_ONLY ? "Update the state to reflect these changes" : "Perform these actions";
+        work.report().screen().say("\n" + what + "? Type \"yes\" to confirm.");
         around.out().print("  Answer: ");
         around.out().flush();
         try {
@@ -40,14 +44,12 @@ public final class ApprovalPrompt {
             around.out().println();
             return answer.strip().equals("yes");
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot read the answer", unreadable);
+            throw new UncheckedIOException("Cannot read the answer", unreadable);
         }
     }
 
     private static UserError unanswered(CommandSession work, String operation, Plan plan) {
         return new UserError(
-                "Nobody is there to approve the plan; nothing was done. Type the command in a terminal, or add"
-                        + " -auto-approve: " + work.skep().typed() + " " + operation + " -auto-approve"
-                        + work.options().typedAgain(plan.variables().keySet()));
+                "The plan needs approval, but no input is available. Nothing was changed." + " Run the command in a terminal, or add -auto-approve: " + work.skep().typed() + " " + operation + " -auto-approve" + work.options().typedAgain(plan.variables().keySet()));
     }
 }

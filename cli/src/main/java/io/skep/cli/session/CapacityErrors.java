@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tells of machines that clouds had no more of: once for each type and place, with all hosts that lack it and what to do. */
+/**
+ * Reports hosts that could not be created because a cloud ran out of capacity. Produces one diagnostic per machine type
+ * and location, with the affected hosts and a hint.
+ */
 public final class CapacityErrors {
 
     private static final int MOST_NAMED = 5;
@@ -39,7 +42,7 @@ public final class CapacityErrors {
 
     private static Diagnostic told(List<Failure> failures, long planned) {
         CapacityShortage lacks = failures.getFirst().shortage().orElseThrow();
-        String count = failures.size() + " of " + planned + (planned == 1 ? " host" : " hosts") + " could not be made";
+        String count = failures.size() + " of " + planned + (planned == 1 ? " host" : " hosts") + " could not be created";
         String named = String.join(
                 ", ",
                 failures.stream()
@@ -50,11 +53,10 @@ public final class CapacityErrors {
                         .toList());
         int more = failures.size() - MOST_NAMED;
         String hosts = more > 0 ? named + " and " + more + " more" : named;
-        String said = lacks.said().isEmpty() ? "" : " The cloud says: " + lacks.said();
+        String said = lacks.said().isEmpty() ? "" : " The cloud provider reported: " + lacks.said();
         return Diagnostic.error(
                         count,
-                        "No " + lacks.machine() + " is to be had in " + lacks.place() + " (" + lacks.word() + ") for "
-                                + hosts + "." + said)
+                        "No " + lacks.machine() + " capacity is available in " + lacks.place() + " (" + lacks.word() + ") for " + hosts + "." + said)
                 .withHint(lacks.advice());
     }
 }

@@ -45,7 +45,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** What a planning command works with, from the folder it is in and the options typed. Closing it ends all connections. */
+/**
+ * Provides a planning command with its topology, state, connections and reporter, based on the working directory and
+ * the options. Closing the session closes all connections.
+ */
 public final class CommandSession implements AutoCloseable {
     private final SkepCommand skep;
     private final PlanningOptions options;
@@ -70,7 +73,10 @@ public final class CommandSession implements AutoCloseable {
         this.rules = new RejectionTracker(rooms.rules());
     }
 
-    /** Does an act with a report that fits the options, and tells the report when it fails. */
+    /**
+     * Runs an action in a new session and returns its exit code. The reporter matches the output options and is
+     * notified if the action fails.
+     */
     static int doing(SkepCommand skep, PlanningOptions options, OutputOptions shown, Act act) throws Exception {
         CommandContext around = skep.around();
         try (Reporter report = shown.json()
@@ -91,7 +97,7 @@ public final class CommandSession implements AutoCloseable {
         }
     }
 
-    /** What a command does with its work. */
+    /** The body of a command that runs in a session. */
     @FunctionalInterface
     public interface Act {
         ExitCode on(CommandSession work) throws InterruptedException, RemoteException;
@@ -101,7 +107,11 @@ public final class CommandSession implements AutoCloseable {
         return report;
     }
 
-    /** Tells a plan, and what its hosts cost where prices were given; {@code known} are the outputs after the last apply. */
+    /**
+     * Shows a plan, and the cost of its hosts if prices were given.
+     *
+     * @param known the outputs of the last apply
+     */
     public void show(Plan plan, SortedMap<String, Value> known) {
         report.plan(plan, known);
         prices.ifPresent(list -> report.costs(FleetCost.of(plan, store().load(), list)));
@@ -115,7 +125,7 @@ public final class CommandSession implements AutoCloseable {
         return rooms.types();
     }
 
-    /** Every kind of resource. */
+    /** Returns every resource type. */
     public List<ResourceType> list() {
         return rooms.list();
     }
@@ -128,7 +138,7 @@ public final class CommandSession implements AutoCloseable {
         return options;
     }
 
-    /** The topology of the folder; what is wrong with it is reported. */
+    /** Loads the topology in the working directory and reports its diagnostics. */
     private LoadedTopology project() {
         LoadedTopology project = LoadedTopology.read(skep, rooms, options.variables());
         report.diagnostics(project.problems(), project.sources());
@@ -136,13 +146,16 @@ public final class CommandSession implements AutoCloseable {
         return project;
     }
 
-    /** What is done with a topology in which nothing is wrong. */
+    /** An action that needs a valid topology. */
     @FunctionalInterface
     public interface TopologyAct {
         ExitCode on(Topology topology, LoadedTopology project) throws InterruptedException;
     }
 
-    /** Does an act with the topology of the folder; fails where something is wrong with that, which is reported. */
+    /**
+     * Runs an action on the topology in the working directory. If the topology has errors, reports them and fails
+     * instead.
+     */
     public ExitCode withTopology(TopologyAct act) throws InterruptedException {
         LoadedTopology project = project();
         Optional<Topology> topology = project.topology();
@@ -151,7 +164,10 @@ public final class CommandSession implements AutoCloseable {
                 : ExitCode.FAILED;
     }
 
-    /** A topology without a declared name keeps the name that its resources were created under, whatever its directory is called now. */
+    /**
+     * Returns the topology under its effective name. Without a declared name, it keeps the name that its resources were
+     * created under, even if the directory was renamed.
+     */
     private Topology named(Topology topology) {
         if (keeping().settings().name().declared()) {
             return topology;
@@ -165,7 +181,7 @@ public final class CommandSession implements AutoCloseable {
                 .orElse(topology);
     }
 
-    /** Where the state is kept, and with which keys. */
+    /** Returns the backend and the encryption keys of the state. */
     public BackendConfig keeping() {
         BackendConfig found =
                 keeping.orElseGet(() -> BackendConfig.here(skep, options.variables().given(skep.directory())));
@@ -173,7 +189,7 @@ public final class CommandSession implements AutoCloseable {
         return found;
     }
 
-    /** A saved plan; from then on the state is where that says. */
+    /** Reads a saved plan. From then on, the session uses the backend that the plan specifies. */
     public Plan saved(Path typed) {
         Plan plan = PlanFile.read(
                 skep.directory().resolve(typed), types(), keeping().sealing());
@@ -183,13 +199,20 @@ public final class CommandSession implements AutoCloseable {
         return plan;
     }
 
-    /** What computes a saved plan's secrets again; what is wrong with the variables for that is reported. */
+    /**
+     * Returns a resolver that recomputes a saved plan's sensitive values, and reports problems with the variables that
+     * it needs.
+     */
     public ValueResolver resolving(Plan plan) {
         return LoadedTopology.resolving(
                 plan, skep, rooms, options.variables(), problems -> report.diagnostics(problems, TopologySources.of(plan)));
     }
 
-    /** Everything a story needs; {@code resolving} computes the secrets of this topology or saved plan. */
+    /**
+     * Creates the context for an operation.
+     *
+     * @param resolving computes the sensitive values of the topology or saved plan
+     */
     public OperationContext setting(ValueResolver resolving, EventListener listener) {
         return new OperationContext(
                 skep.directory(),
@@ -218,22 +241,22 @@ public final class CommandSession implements AutoCloseable {
         return options.lock().takesLock() ? store : new UnlockedStore(store);
     }
 
-    /** Refuses a plan that needs an SSH key which is not on this machine. */
+    /** Rejects a plan that needs an SSH key that is not on this machine. */
     public void requireKeys(Plan plan) {
         checkout.requireKeys(plan, store());
     }
 
-    /** The outputs after the last apply, as the last plan found them under its lock. */
+    /** Returns the outputs of the last apply, as the most recent plan read them under the lock. */
     public SortedMap<String, Value> knownOutputs() {
         return knownOutputs;
     }
 
-    /** Plans; errors are reported, and then there is no plan. */
+    /** Creates a plan with the command-line options. If there are errors, reports them and returns empty. */
     public Optional<Plan> plan(Topology topology, LoadedTopology project, boolean destroy) throws InterruptedException {
         return plan(topology, project, options.toPlan(destroy));
     }
 
-    /** The same with other options than were typed. */
+    /** Creates a plan with the given options. If there are errors, reports them and returns empty. */
     public Optional<Plan> plan(Topology topology, LoadedTopology project, PlanOptions asked) throws InterruptedException {
         OperationContext setting = setting(project.resolving(), report.screen());
         PlanResult planning = new PlanOperation(setting).tell(topology, asked);
@@ -266,7 +289,7 @@ public final class CommandSession implements AutoCloseable {
         return !policyBroken;
     }
 
-    /** Why there was no plan. */
+    /** Returns the exit code for a failure to plan, which depends on whether a rule or policy rejected the plan. */
     public ExitCode unplanned() {
         return rules.refused() || policyBroken ? ExitCode.REFUSED : ExitCode.FAILED;
     }

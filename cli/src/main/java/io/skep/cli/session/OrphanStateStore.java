@@ -17,12 +17,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A lost state as far as the marks of its hosts tell it. What is done to it is written nowhere: after a kill the hosts that are left tell what is
- * left to do.
+ * An in-memory store for a lost state, reconstructed from the tags on its hosts. Changes are never persisted: if the
+ * run is killed, the remaining hosts show what is left to do.
  */
 public record OrphanStateStore(State state) implements StateStore {
 
-    /** The state of this lineage that such hosts belong to. */
+    /** Creates a store whose state has the given lineage and contains the given hosts. */
     public static OrphanStateStore of(String topology, String lineage, List<TaggedHosts.Host> hosts) {
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
         for (TaggedHosts.Host host : hosts) {
@@ -34,8 +34,8 @@ public record OrphanStateStore(State state) implements StateStore {
     }
 
     /**
-     * A setting in which this is the state. What drivers keep beside it, such as the key of their logins, is the topology's, whose own hosts may
-     * need it: these hosts get a folder of their own.
+     * Returns a context that uses this store and a separate data directory. The files that drivers keep in the usual
+     * directory, such as SSH keys, belong to the topology, whose own hosts may still need them.
      */
     public OperationContext in(OperationContext setting) {
         return setting.keptIn(this, setting.ownFolder().resolve("lost").resolve(state.lineage()));

@@ -4,7 +4,7 @@ import io.skep.cli.view.plan.PlanDetail;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** How a command that works for a while shows itself. */
+/** The options that control the output and prompts of a long-running command. */
 public final class OutputOptions {
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What {@code plan}, {@code apply} and {@code destroy} have in common. */
+/** The options that {@code plan}, {@code apply} and {@code destroy} share. */
 public final class PlanningOptions {
     public static final String PRICES = "Estimate the monthly cost of the hosts from the prices in this file.";
 
@@ -78,17 +78,17 @@ public final class PlanningOptions {
     @Option(names = "--prices", paramLabel = "FILE", description = PRICES)
     private @Nullable Path prices;
 
-    /** The file of prices; what hosts cost is not told without one. */
+    /** Returns the price file. Without one, no costs are shown. */
     Optional<Path> prices() {
         return Optional.ofNullable(prices);
     }
 
-    /** Whether anything is asked for that a saved plan has decided already. */
+    /** Returns whether any option is set that shapes the plan, and therefore conflicts with a saved plan. */
     public boolean decides() {
         return !targets.isEmpty() || !excludes.isEmpty() || !replaces.isEmpty() || refreshOnly || forgetsUnreachable;
     }
 
-    /** Whether a plan that changes anything is not to be. */
+    /** Returns whether {@code -expect-no-changes} is set. */
     public boolean expectsNothing() {
         return expectsNothing;
     }
@@ -105,19 +105,19 @@ public final class PlanningOptions {
         return Math.max(1, parallelism);
     }
 
-    /** What to ask of a plan. */
+    /** Converts these options to the planner's options. */
     PlanOptions toPlan(boolean destroy) {
         if (destroy && refreshOnly) {
-            throw new UserError("-refresh-only changes nothing, and -destroy takes everything down: give one of them.");
+            throw new UserError("-refresh-only and -destroy are mutually exclusive. Specify only one of them.");
         }
         Mode mode = destroy ? Mode.DESTROY : refreshOnly ? Mode.REFRESH_ONLY : Mode.USUAL;
         return new PlanOptions(targets, excludes, replaces, mode, forgetsUnreachable, refresh);
     }
 
     /**
-     * The options typed, for typing the command again.
+     * Returns these options as shell arguments, for suggesting a command.
      *
-     * @param open the variables whose values are no secret; others are left for the user to fill in
+     * @param open the variables whose values may be shown; the user must fill in the others
      */
     public String typedAgain(Set<String> open) {
         List<String> words = new ArrayList<>();
@@ -136,7 +136,7 @@ public final class PlanningOptions {
         return words(words) + typedVariables(open);
     }
 
-    /** The variables typed, which a saved plan may need too. */
+    /** Returns only the variable options as shell arguments, because a saved plan may need them too. */
     public String typedVariables(Set<String> open) {
         return words(variables.typedAgain(open));
     }
@@ -145,7 +145,7 @@ public final class PlanningOptions {
         return words.stream().map(word -> " " + quoted(word)).collect(Collectors.joining());
     }
 
-    /** A word as a shell takes it. */
+    /** Quotes an argument for the shell if necessary. */
     private static String quoted(String word) {
         return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -7,7 +7,10 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
 import java.util.List;
 
-/** The rules of the rooms, and whether one of them refused the plan: that has an exit code of its own. */
+/**
+ * Wraps the ordering rules of all modules and tracks whether one of them rejected the plan, which has its own exit
+ * code.
+ */
 final class RejectionTracker {
     private final List<OrderRule> rules;
     private boolean refused;

@@ -31,12 +31,12 @@ public final class SessionOptions {
         return shown;
     }
 
-    /** The variables that were typed. */
+    /** Returns the variable inputs from the command line. */
     public List<VariableInput> given() {
         return planning.variables().given(skep().directory());
     }
 
-    /** Does an act as the options say; the result is the exit code. */
+    /** Runs an action in a session with these options and returns the exit code. */
     public int doing(CommandSession.Act act) throws Exception {
         return CommandSession.doing(skep(), planning, shown, act);
     }

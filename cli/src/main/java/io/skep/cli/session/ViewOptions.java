@@ -4,7 +4,7 @@ import io.skep.cli.view.plan.PlanDetail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** How much of a plan is shown: one of these, or everything. */
+/** The mutually exclusive options that reduce how much of a plan is shown. By default, the whole plan is shown. */
 public final class ViewOptions {
     @ArgGroup(exclusive = true)
     private final One one = new One();

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints the options with which {@code docker} speaks with a host's engine over TLS. Reads the record only. */
+/** Prints the {@code docker} flags that connect to a host's engine over TLS. Reads only the state. */
 @Command(
         name = "config",
         description = "Print docker flags that connect to an engine over TLS.",

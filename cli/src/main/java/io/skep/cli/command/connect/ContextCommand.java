@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The family of commands about contexts of the {@code docker} command. */
+/** Groups the subcommands that manage Docker CLI contexts. */
 @Command(
         name = "context",
         description = "Manage Docker contexts for engines with TLS.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a context; each apply lets it follow what is renewed, and removes it with its engine. */
+/** Creates a Docker context. Each apply updates it with renewed certificates, and removes it if its engine is gone. */
 @Command(
         name = "create",
         description = {"Create a Docker context for a host's engine.", "Each apply keeps the context up to date."},
@@ -45,12 +45,12 @@ public final class ContextCreateCommand implements Callable<Integer> {
         SkepCommand skep = SkepCommand.of(spec);
         TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         String topology =
-                skep.state().map(State::topology).orElseThrow(() -> new UserError("Nothing is recorded here yet"));
+                skep.state().map(State::topology).orElseThrow(() -> new UserError("No state exists yet. Run `skep apply` first."));
         String chosen = name == null ? topology + "-" + engine.name() : name;
         new DockerContexts(skep).create(chosen, engine);
         skep.around()
                 .out()
-                .println("The context \"" + chosen + "\" is made. To use it, type:\n  docker context use " + chosen);
+                .println("Created Docker context \"" + chosen + "\". To use it, run:\n  docker context use " + chosen);
         return ExitCode.SUCCESS.number();
     }
 }

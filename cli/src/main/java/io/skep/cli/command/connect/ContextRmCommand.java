@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Removes a context that skep made. */
+/** Removes a Docker context that skep created. */
 @Command(
         name = "rm",
         description = "Remove a Docker context that skep created.",
@@ -27,7 +27,7 @@ public final class ContextRmCommand implements Callable<Integer> {
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
         new DockerContexts(skep).remove(name);
-        skep.around().out().println("The context \"" + name + "\" is removed.");
+        skep.around().out().println("Removed Docker context \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }
 }

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The files of this machine and of recorded hosts; each host is connected to once, when it is first asked for. Used by one thread. */
+/**
+ * Provides the file trees of this machine and of the hosts in the state. Connects to each host once, on first use. Not
+ * thread-safe.
+ */
 final class CopyEndpoints implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -40,7 +43,11 @@ final class CopyEndpoints implements AutoCloseable {
         this.local = local;
     }
 
-    /** Those of a host as it is typed; those of this machine for none. A host that is not reached is a {@link UserError}. */
+    /**
+     * Returns the files of the named host, or of this machine if no host is given.
+     *
+     * @throws UserError if the host is unreachable
+     */
     FileTree of(Optional<String> typed) {
         if (typed.isEmpty()) {
             return local;
@@ -59,13 +66,13 @@ final class CopyEndpoints implements AutoCloseable {
             Entries clear = new DeferredValues(resolving, outputs)
                     .clear(new JumpResolver(outputs).to(host.recorded().address()));
             Endpoint endpoint = Endpoint.fromOutputs(clear)
-                    .orElseThrow(() -> new UserError("The host " + host.name() + " has no address yet"));
+                    .orElseThrow(() -> new UserError("Host " + host.name() + " has no address yet."));
             return connections.files(host.name(), endpoint, PATIENCE);
         } catch (RemoteException failed) {
             throw new UserError(String.valueOf(failed.getMessage()), failed);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new UserError("Broken off while " + host.name() + " was connected to", stopped);
+            throw new UserError("Interrupted while connecting to " + host.name() + ".", stopped);
         }
     }
 
@@ -76,7 +83,7 @@ final class CopyEndpoints implements AutoCloseable {
                 each.close();
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("a connection did not end well", failed);
+            throw new UncheckedIOException("Cannot close a connection", failed);
         } finally {
             connections.close();
         }

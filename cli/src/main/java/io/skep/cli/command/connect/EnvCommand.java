@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints what a shell is to be told so that {@code docker} speaks with a host's engine over TLS. Reads the record only. */
+/** Prints shell commands that connect {@code docker} to a host's engine over TLS. Reads only the state. */
 @Command(
         name = "env",
         description = {
@@ -74,7 +74,6 @@ public final class EnvCommand implements Callable<Integer> {
         return shell == null
                 ? ShellSyntax.around(skep.around().environment())
                 : ShellSyntax.of(shell)
-                        .orElseThrow(() -> new UserError("There is no shell \"" + shell + "\" here. There is "
-                                + String.join(", ", ShellSyntax.words()) + "."));
+                        .orElseThrow(() -> new UserError("Unsupported shell \"" + shell + "\". Supported shells: " + String.join(", ", ShellSyntax.words()) + "."));
     }
 }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"  skep exec -all -- uptime", "  skep exec -service=web -- cat /etc/hostname"})
 public final class ExecCommand implements Callable<Integer> {
-    /** Until the user breaks it off. */
+    /** Effectively unlimited: the command runs until the user interrupts it. */
     private static final Duration LIMIT = Duration.ofDays(365);
 
     @Mixin
@@ -64,11 +64,11 @@ public final class ExecCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (service != null && (all || named.size() > 1)) {
-            throw new UserError("-service runs the command in one task: give no -all, and at most one -host.");
+            throw new UserError("-service runs the command in a single task, so it cannot be combined with -all or more than one -host.");
         }
         if (service == null && all == !named.isEmpty()) {
             throw new UserError(
-                    "Where is it to run? Give -host=HOST, several times if need be, or -all, or -service=SERVICE.");
+                    "Specify where to run the command: -host=HOST (repeatable), -all or -service=SERVICE.");
         }
         return SwarmQuery.doing(
                 options, (work, reach) -> service == null ? onHosts(work, reach) : inTask(work, reach, service));
@@ -96,8 +96,7 @@ public final class ExecCommand implements Callable<Integer> {
     private ExitCode inTask(CommandSession work, HostAccess reach, String typed) throws RemoteException, InterruptedException {
         TaskInfo task = task(reach, typed);
         Address host = task.host()
-                .orElseThrow(() -> new UserError(task.name() + " runs on " + task.node()
-                        + ", which skep did not bring into the swarm and cannot reach."));
+                .orElseThrow(() -> new UserError("Task " + task.name() + " runs on node " + task.node() + ", which skep does not manage and cannot connect to."));
         EngineApi engine = HostEngines.act(reach.connect(host), host);
         ExecReporter report = ExecReporter.of(work, options.shown());
         report.where(task.name() + " on " + host.label());
@@ -107,21 +106,19 @@ public final class ExecCommand implements Callable<Integer> {
         return exit == 0 ? ExitCode.SUCCESS : ExitCode.FAILED;
     }
 
-    /** The first running task of the service, on the host where one is named. */
+    /** Returns the service's first running task, on the host given with {@code -host} if there is one. */
     private TaskInfo task(HostAccess reach, String typed) throws RemoteException, InterruptedException {
         TaskListing survey = TaskListing.of(reach.window())
-                .orElseThrow(() -> new UserError("There is no swarm, and so there are no tasks."));
+                .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
         String name = TaskFilter.service(survey.services(), typed)
                 .orElseThrow(() -> new UserError(
-                        "There is no service " + typed + ". Services: " + String.join(", ", survey.services()) + "."));
+                        "Service " + typed + " does not exist. Available services: " + String.join(", ", survey.services()) + "."));
         SortedSet<Address> on = named.isEmpty() ? new TreeSet<>() : hosts(reach);
         return new TaskFilter(new TreeSet<>(List.of(name)), on)
                 .among(survey.tasks()).stream()
                         .filter(TaskInfo::running)
                         .filter(task -> !task.container().isEmpty())
                         .findFirst()
-                        .orElseThrow(() -> new UserError("No task of " + name + " runs"
-                                + (on.isEmpty() ? "" : " on " + on.first().label()) + ". To see why, type: skep ps "
-                                + name));
+                        .orElseThrow(() -> new UserError("Service " + name + " has no running task" + (on.isEmpty() ? "" : " on " + on.first().label()) + ". Run `skep ps " + name + "` to see why."));
     }
 }

@@ -7,31 +7,34 @@ import io.skep.cli.terminal.JsonWriter;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Tells what commands print on hosts, line by line as it comes, and at the end how they ended. Safe for several threads. */
+/**
+ * Prints the output of remote commands line by line as it arrives, followed by their results. Implementations are
+ * thread-safe.
+ */
 interface ExecReporter {
 
-    /** One that fits the options. */
+    /** Returns the reporter for the selected output format. */
     static ExecReporter of(CommandSession work, OutputOptions shown) {
         CommandContext around = work.skep().around();
         return shown.json() ? new ToProgram(around.out()) : new ToPerson(around.out(), around.err(), around.data());
     }
 
-    /** A line that was printed on one of several hosts. */
+    /** Prints an output line from one of several hosts. */
     void line(String host, boolean err, String text);
 
-    /** A line that was printed in the only place there is. */
+    /** Prints an output line of a command that runs in a single location. */
     void plain(String host, boolean err, String text);
 
-    /** Where the only place is. */
+    /** Announces the location of a command that runs in a single location. */
     void where(String place);
 
-    /** How it ended on each host. */
+    /** Reports the result on each host. */
     void ended(List<ParallelExec.Ending> endings);
 
-    /** How it ended in the only place. */
+    /** Reports the exit code of a command that ran in a single location. */
     void ended(String place, int exit);
 
-    /** What is printed to standard error goes there, and so does what is only about it. */
+    /** Human-readable output. The command's standard error and skep's own status lines go to standard error. */
     record ToPerson(PrintWriter out, PrintWriter err, PrintWriter data) implements ExecReporter {
 
         @Override
@@ -51,7 +54,7 @@ interface ExecReporter {
 
         @Override
         public void where(String place) {
-            err.println("In " + place + ":");
+            err.println("Running in " + place + ":");
             err.flush();
         }
 
@@ -59,8 +62,7 @@ interface ExecReporter {
         public void ended(List<ParallelExec.Ending> endings) {
             List<ParallelExec.Ending> failed =
                     endings.stream().filter(each -> !each.ok()).toList();
-            err.println("Done on " + (endings.size() - failed.size()) + " of " + endings.size()
-                    + (endings.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Not on:"));
+            err.println("Succeeded on " + (endings.size() - failed.size()) + " of " + endings.size() + (endings.size() == 1 ? " host." : " hosts.") + (failed.isEmpty() ? "" : " Failed on:"));
             failed.forEach(each -> err.println("  " + each.host().label() + ": " + each.words()));
             err.flush();
         }
@@ -74,7 +76,7 @@ interface ExecReporter {
         }
     }
 
-    /** One JSON object a line. */
+    /** Machine-readable output: one JSON object per line. */
     record ToProgram(PrintWriter out) implements ExecReporter {
 
         @Override

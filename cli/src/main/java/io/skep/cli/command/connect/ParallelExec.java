@@ -13,31 +13,31 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * One command on several hosts, on so many at once; a host that fails stops no other.
+ * Runs one command on several hosts concurrently. A failure on one host does not affect the others.
  *
- * @param limit on how many hosts it runs at once
+ * @param limit the maximum number of hosts on which the command runs at once
  */
 record ParallelExec(HostAccess reach, int limit) {
 
-    /** How it ended on a host: with an exit status, or not at all, and why. */
+    /** The result on one host: an exit code, or the reason why there is none. */
     record Ending(Address host, Optional<Integer> exit, String why) {
         boolean ok() {
             return exit.filter(status -> status == 0).isPresent();
         }
 
-        /** {@code exit code 3}, {@code no route to host}. */
+        /** Returns a short description, such as {@code exit code 3} or {@code no route to host}. */
         String words() {
             return exit.map(status -> status == 0 ? "done" : "exit code " + status)
                     .orElse(why);
         }
     }
 
-    /** Who hears what is printed, from several threads. */
+    /** Receives output lines. Called from several threads. */
     interface Hearing {
         void line(Address host, boolean err, String text);
     }
 
-    /** Runs it everywhere and waits for all; how it ended, in the order of the hosts. */
+    /** Runs the command on all hosts and waits for it to finish. Returns the results, sorted by host. */
     List<Ending> run(Collection<Address> hosts, Command command, Hearing hearing) throws InterruptedException {
         Map<Address, Ending> endings = new ConcurrentSkipListMap<>();
         Semaphore places = new Semaphore(limit);
@@ -67,9 +67,9 @@ record ParallelExec(HostAccess reach, int limit) {
             return new Ending(host, Optional.empty(), String.valueOf(failed.getMessage()));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return new Ending(host, Optional.empty(), "broken off");
+            return new Ending(host, Optional.empty(), "interrupted");
         } catch (RuntimeException fault) {
-            return new Ending(host, Optional.empty(), "a fault in skep itself: " + fault);
+            return new Ending(host, Optional.empty(), "internal error in skep: " + fault);
         }
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Copies files to hosts, from them, and from one to another, over connections like those of apply. */
+/** Copies files to, from and between hosts, connecting the same way as apply does. */
 @Command(
         name = "scp",
         description = {
@@ -54,9 +54,7 @@ public final class ScpCommand implements Callable<Integer> {
         List<CopyLocation> places = typed.stream().map(CopyLocation::of).toList();
         State state = work.store()
                 .load()
-                .orElseThrow(() -> new UserError("Nothing is recorded here: no host is known. To"
-                        + " make or adopt those of the topology, type: "
-                        + work.skep().typed() + " apply"));
+                .orElseThrow(() -> new UserError("No state exists yet, so no hosts are known. Run `" + work.skep().typed() + " apply` to create or import the topology's hosts."));
         Function<Address, Entries> outputs = address -> state.recorded(address)
                 .map(ResourceState::outputs)
                 .map(new LocalPaths(work.skep().directory())::resolve)

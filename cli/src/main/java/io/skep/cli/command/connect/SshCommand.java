@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Opens a terminal on a host, or runs a command there, with the ssh of this machine and all that skep knows of the way there. */
+/** Opens a shell or runs a command on a host, using this machine's {@code ssh} and the generated SSH configuration. */
 @Command(
         name = "ssh",
         description = {
@@ -83,6 +83,6 @@ public final class SshCommand implements Callable<Integer> {
                 return program;
             }
         }
-        throw new UserError("There is no ssh on this machine. To get it, type: apt-get install openssh-client");
+        throw new UserError("Cannot find ssh in PATH. To install it, run `apt-get install openssh-client`.");
     }
 }

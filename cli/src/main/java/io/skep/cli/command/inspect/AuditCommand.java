@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Judges the topology's hosts by the CIS Docker Benchmark. Changes nothing on them. */
+/** Checks the topology's hosts against the CIS Docker Benchmark, without changing them. */
 @Command(
         name = "audit",
         description = {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Looks the topology's hosts over: each alone, and the ports from each to each other. Changes nothing on them. */
+/** Checks each of the topology's hosts and the ports between them, without changing anything. */
 @Command(
         name = "doctor",
         description = {

@@ -34,10 +34,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** One examination of a topology's hosts, as a story. Hosts that do not exist yet are left out. */
+/** The result of one {@code skep doctor} run. Hosts that do not exist yet are skipped. */
 record DoctorRun(DoctorView text) {
 
-    /** Looks at all hosts there are, then tries the ports between them where that is asked for. */
+    /** Inspects every existing host, then probes the ports between the hosts if requested. */
     static DoctorRun of(CommandSession work, Topology topology, LoadedTopology project, boolean ports) throws InterruptedException {
         RefreshedHosts hosts = RefreshedHosts.of(work, topology, project);
         ReadContext window = hosts.window();
@@ -76,8 +76,8 @@ record DoctorRun(DoctorView text) {
                         true,
                         "reach",
                         name,
-                        "it is not reached: " + silent.getMessage(),
-                        "Mend the connection; nothing else is known of it"));
+                        "the host is unreachable: " + silent.getMessage(),
+                        "Fix the connection. All other checks of this host were skipped"));
             }
         }
         Set<String> unreached = findings.stream()
@@ -113,7 +113,7 @@ record DoctorRun(DoctorView text) {
                                 false,
                                 "legacy",
                                 name,
-                                "it is in a legacy swarm that skep did not make: " + String.join(", ", foreign),
-                                "Take it up with skep adopt; swarm { role } in the place of legacy_swarm then moves it to swarm mode"));
+                                "the host is in a legacy swarm that skep did not create: " + String.join(", ", foreign),
+                                "Import it with `skep adopt`, then replace legacy_swarm with swarm { role } to migrate it to swarm mode"));
     }
 }

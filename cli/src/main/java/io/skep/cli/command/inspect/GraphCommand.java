@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Draws what needs what. Looks at no host. */
+/** Prints the dependency graph of a topology or a saved plan. Contacts no host. */
 @Command(
         name = "graph",
         description = "Draw the dependencies of resources or of a plan's steps.",
@@ -35,7 +35,7 @@ public final class GraphCommand implements Callable<Integer> {
     @Mixin
     private final VariableOptions variables = new VariableOptions();
 
-    /** The languages of pictures. */
+    /** The output formats. */
     enum Form {
         dot,
         mermaid,

@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Looks at a topology's hosts for {@code skep audit}, at all of them at once. Hosts that do not exist yet are left out. */
+/** Audits all of a topology's hosts concurrently for {@code skep audit}. Hosts that do not exist yet are skipped. */
 final class HostAudits {
 
     private HostAudits() {}
@@ -47,7 +47,7 @@ final class HostAudits {
                 audited.add(answer.get());
             }
         } catch (ExecutionException fault) {
-            throw new IllegalStateException("a look for the audit failed", fault.getCause());
+            throw new IllegalStateException("a host audit failed", fault.getCause());
         } finally {
             threads.shutdownNow();
         }

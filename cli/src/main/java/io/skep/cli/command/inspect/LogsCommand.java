@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What the tasks of a service print. Takes no lock and changes nothing. */
+/** Prints the logs of a service's tasks. Takes no lock and changes nothing. */
 @Command(
         name = "logs",
         description = {
@@ -57,7 +57,7 @@ public final class LogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (tail != null && tail < 0) {
-            throw new UserError("-tail=" + tail + " is no number of lines.");
+            throw new UserError("Invalid value -tail=" + tail + ": the number of lines must not be negative.");
         }
         return SwarmQuery.doing(options, this::tell);
     }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints outputs as they were after the last apply. */
+/** Prints the output values of the last apply. */
 @Command(
         name = "output",
         description = "Show the output values of the last apply.",
@@ -45,7 +45,7 @@ public final class OutputCommand implements Callable<Integer> {
         SortedMap<String, Value> outputs = skep.state().map(State::outputs).orElseGet(TreeMap::new);
         if (name == null) {
             if (raw) {
-                throw new UserError("-raw prints one output. Type its name: skep output -raw NAME");
+                throw new UserError("-raw requires the name of a single output. Run `skep output -raw NAME`.");
             }
             skep.around().out().println(all(outputs).stripTrailing());
         } else {
@@ -59,24 +59,21 @@ public final class OutputCommand implements Callable<Integer> {
             return JsonWriter.text(PlanJson.outputs(outputs));
         }
         return outputs.isEmpty()
-                ? "There are no outputs. A topology gives them in output blocks."
+                ? "No outputs found. Define an output block in the topology, then run `skep apply`."
                 : OutputView.all(outputs);
     }
 
     private void print(String wanted, Value value) {
         if ((raw || json) && value instanceof Value.Masked) {
             throw new UserError(
-                    "The output \"" + wanted + "\" is sensitive, and no secret is stored. To have it computed,"
-                            + " type skep console and there: nonsensitive(VALUE), with the value as the output block has it.");
+                    "Output \"" + wanted + "\" is sensitive, so its value is not stored. To compute it, run" + " `skep console` and enter nonsensitive(VALUE), where VALUE is the output block's expression.");
         }
         if (raw) {
             skep.around()
                     .data()
                     .print(Values.textOf(new Entries(new TreeMap<>()).with(wanted, value), wanted)
                             .orElseThrow(() ->
-                                    new UserError("The output \"" + wanted + "\" is no text, number or truth value."
-                                            + " For a list or map, type: skep output -json "
-                                            + wanted)));
+                                    new UserError("Output \"" + wanted + "\" is not a string, number or bool." + " For a list or map, run `skep output -json " + wanted + "`.")));
             skep.around().out().flush();
         } else {
             skep.around().out().println(json ? JsonWriter.text(PlanJsonValues.known(value)) : OutputView.one(value));
@@ -86,10 +83,7 @@ public final class OutputCommand implements Callable<Integer> {
     private static Value one(String wanted, SortedMap<String, Value> outputs) {
         Value value = outputs.get(wanted);
         if (value == null) {
-            throw new UserError("There is no output \"" + wanted + "\"."
-                    + Suggestions.to(wanted, outputs.keySet())
-                            .map(close -> " Did you mean \"" + close + "\"?")
-                            .orElse(" skep output shows all there are."));
+            throw new UserError("Output \"" + wanted + "\" not found." + Suggestions.to(wanted, outputs.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Run `skep output` to see all outputs."));
         }
         return value;
     }

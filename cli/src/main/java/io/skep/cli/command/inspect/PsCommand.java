@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The tasks of all services, or of some, or on some hosts. Takes no lock and changes nothing. */
+/** Lists the swarm's tasks, optionally filtered by service or host. Takes no lock and changes nothing. */
 @Command(
         name = "ps",
         description = {
@@ -56,7 +56,7 @@ public final class PsCommand implements Callable<Integer> {
 
     private ExitCode tell(CommandSession work, HostAccess reach) throws RemoteException, InterruptedException {
         TaskListing survey = TaskListing.of(reach.window())
-                .orElseThrow(() -> new UserError("There is no swarm, and so there are no tasks."));
+                .orElseThrow(() -> new UserError("No swarm exists, so there are no tasks."));
         TaskFilter choice = TaskFilter.of(survey, reach.window(), words);
         List<TaskInfo> shown = states.isEmpty()
                 ? choice.among(all ? survey.tasks() : survey.present())

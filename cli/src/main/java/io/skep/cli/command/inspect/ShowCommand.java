@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows a saved plan, or what the state records. Looks at no host. */
+/** Shows a saved plan or the state. Contacts no host. */
 @Command(
         name = "show",
         description = "Show the state or a saved plan.",
@@ -59,7 +59,7 @@ public final class ShowCommand implements Callable<Integer> {
     public Integer call() {
         if (file == null && prices != null) {
             throw new UserError(
-                    "-prices is about a plan: name the file of a saved one, or type plan -prices=" + prices + ".");
+                    "-prices requires a plan. Specify a saved plan file, or run `skep plan -prices=" + prices + "`.");
         }
         Optional<State> state = skep.state();
         String text = file == null ? stateText(state) : planText(file, state);
@@ -71,7 +71,7 @@ public final class ShowCommand implements Callable<Integer> {
         if (json) {
             return new PlanJson(SkepVersion.NUMBER).state(state.orElseGet(ShowCommand::nothing));
         }
-        return state.map(known -> StateView.of(known, paint())).orElse("Nothing was applied here yet.");
+        return state.map(known -> StateView.of(known, paint())).orElse("No state exists yet.");
     }
 
     private String planText(Path typed, Optional<State> state) {
@@ -80,7 +80,8 @@ public final class ShowCommand implements Callable<Integer> {
                 skep.directory().resolve(typed), rooms.types(), skep.keeping().sealing());
         Optional<State> same = state.filter(known -> known.lineage().equals(plan.lineage()));
         Optional<State> prior = same.filter(known -> known.serial() == plan.serial());
-        // Hosts that the plan leaves out cost the same after it was done.
+        // Hosts that the plan does not touch cost the same after it is applied, so any state of the same lineage will
+        // do.
         Optional<FleetCost> cost = Optional.ofNullable(prices)
                 .map(list -> FleetCost.of(plan, same, PriceFile.read(skep.directory(), list)));
         if (json) {

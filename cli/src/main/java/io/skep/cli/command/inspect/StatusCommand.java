@@ -28,7 +28,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** How it stands: hosts, nodes, quorum, services, addresses, certificates, drift. Takes no lock and changes nothing. */
+/**
+ * Shows the health of hosts, nodes and services, with quorum, address usage, certificates and drift. Takes no lock and
+ * changes nothing.
+ */
 @Command(
         name = "status",
         description = {
@@ -51,8 +54,7 @@ public final class StatusCommand implements Callable<Integer> {
             say(
                     options.shown().json()
                             ? JsonWriter.text(StatusJson.nothing())
-                            : "Nothing is recorded here yet. To make what the topology asks for, type: "
-                                    + work.skep().typed() + " apply");
+                            : "No resources are in the state. Run `" + work.skep().typed() + " apply` to create the topology's resources.");
             return ExitCode.SUCCESS;
         }
         RefreshResult survey =
@@ -76,7 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
         return silent.isPresent() ? ExitCode.FAILED : ExitCode.SUCCESS;
     }
 
-    /** Hosts whose engines answer: one that is stopped would be started by being asked. */
+    /** Returns the hosts whose engine is running. Querying a stopped engine would start it. */
     private static List<Address> engines(RefreshResult survey) {
         return survey.window().outputs("host").keySet().stream()
                 .filter(host -> survey.window().seen(host.as("engine")) instanceof Observed.Present engine

@@ -6,12 +6,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** A moment as people type it: {@code 2026-01-31T12:00:00Z}, or how long ago: {@code 90s}, {@code 10m}, {@code 1h30m}, {@code 2d}. */
+/**
+ * Parses a point in time from the command line: a timestamp such as {@code 2026-01-31T12:00:00Z}, or a duration before
+ * now such as {@code 90s}, {@code 10m}, {@code 1h30m} or {@code 2d}.
+ */
 final class TimeArgument {
 
     private TimeArgument() {}
 
-    /** @param option that it was typed for, with its dash, for the error */
+    /**
+     * Parses the value of a flag.
+     *
+     * @param option the flag's name, including the dash, for the error message
+     */
     static Instant parse(String option, String typed, Instant now) {
         try {
             if (typed.contains("T")) {
@@ -31,7 +38,6 @@ final class TimeArgument {
     }
 
     private static String wrong(String option, String typed) {
-        return option + "=" + typed
-                + " is no moment. One looks like 10m, 1h30m or 2d, which is how long ago, or like 2026-01-31T12:00:00Z.";
+        return "Invalid value " + option + "=" + typed + ": expected a duration before now, such as 10m, 1h30m or 2d," + " or a timestamp, such as 2026-01-31T12:00:00Z.";
     }
 }

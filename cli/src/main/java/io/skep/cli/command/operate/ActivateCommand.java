@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Has nodes take tasks that were drained or paused. */
+/** Makes drained or paused nodes available for tasks again. */
 @Command(
         name = "activate",
         description = {
@@ -52,15 +52,13 @@ public final class ActivateCommand implements Callable<Integer> {
             DrainOperations draining = DrainOperations.of(window, HostSelection.of(window, hosts));
             List<Address> nodes = draining.others("active", window);
             if (nodes.isEmpty()) {
-                operating.say(DrainCommand.shown(draining.chosen().keySet())
-                        + " taking tasks already. There is nothing to do.");
+                operating.say(DrainCommand.shown(draining.chosen().keySet()) + " already active. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
             Optional<ExitCode> failed = operating.carriedOut(
                     DrainOperations.activate(nodes), work.skep().typed() + " activate " + DrainCommand.quoted(hosts));
             if (failed.isEmpty()) {
-                operating.say("\n" + DrainCommand.shown(nodes) + " taking tasks again." + otherwise(topology, nodes)
-                        + " To spread the tasks there are, type: " + work.skep().typed() + " rebalance");
+                operating.say("\n" + DrainCommand.shown(nodes) + " active again." + otherwise(topology, nodes) + " To redistribute the running tasks, run `" + work.skep().typed() + " rebalance`.");
             }
             return failed.orElse(ExitCode.SUCCESS);
         } catch (RemoteException silent) {
@@ -68,7 +66,9 @@ public final class ActivateCommand implements Callable<Integer> {
         }
     }
 
-    /** Where the topology asks for something else, the next apply puts it back. */
+    /**
+     * Returns a note about the nodes whose configured availability is not active, because the next apply reverts them.
+     */
     private static String otherwise(Topology topology, List<Address> nodes) {
         List<String> asked = nodes.stream()
                 .filter(node -> Values.textOf(DrainCommand.spec(topology, node), "availability")
@@ -78,7 +78,6 @@ public final class ActivateCommand implements Callable<Integer> {
                 .toList();
         return asked.isEmpty()
                 ? ""
-                : " The topology asks for something else for " + String.join(", ", asked)
-                        + ", and the next plan shows that.";
+                : " The topology sets a different availability for " + String.join(", ", asked) + ", so the next plan will show a change.";
     }
 }

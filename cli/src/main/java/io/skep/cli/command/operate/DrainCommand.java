@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes the tasks off nodes while every service keeps as many as it has. */
+/** Moves all tasks off nodes without reducing any service's number of tasks. */
 @Command(
         name = "drain",
         description = {
@@ -58,7 +58,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (surge != null && !SURGES.contains(surge)) {
-            throw new UserError("-surge=" + surge + " is none of start-first, all, none.");
+            throw new UserError("Invalid value -surge=" + surge + ": expected start-first, all or none.");
         }
         return options.doing(
                 work -> work.withTopology((topology, project) -> drain(work, topology, new SwarmOperationRunner(work, project))));
@@ -74,12 +74,11 @@ public final class DrainCommand implements Callable<Integer> {
             DrainOperations draining = DrainOperations.of(window, HostSelection.of(window, hosts));
             List<Address> nodes = draining.others("drain", window);
             if (nodes.isEmpty()) {
-                operating.say(shown(draining.chosen().keySet()) + " drained already. There is nothing to do.");
+                operating.say(shown(draining.chosen().keySet()) + " already drained. Nothing to do.");
                 return ExitCode.SUCCESS;
             }
             if (!draining.refusals().isEmpty() && !force) {
-                operating.refuse("Nothing was drained: " + String.join("; ", draining.refusals())
-                        + ". To have it done all the same, type it with -force");
+                operating.refuse("Nothing was drained: " + String.join("; ", draining.refusals()) + ". To drain anyway, run the command again with -force");
                 return ExitCode.REFUSED;
             }
             operating.warn(draining.warnings());
@@ -105,11 +104,8 @@ public final class DrainCommand implements Callable<Integer> {
                         .filter("drain"::equals)
                         .isPresent());
         return asked
-                ? " The topology asks for that too."
-                : " The next plan shows it, and apply has them take tasks again; to keep it so, write availability ="
-                        + " \"drain\" in the topology. To end it, type: "
-                        + work.skep().typed() + " activate "
-                        + quoted(hosts);
+                ? " This matches the topology."
+                : " The next apply will reactivate drained hosts. To keep them drained, set availability =" + " \"drain\" in the topology. To reactivate them now, run: " + work.skep().typed() + " activate " + quoted(hosts);
     }
 
     static Entries spec(Topology topology, Address address) {

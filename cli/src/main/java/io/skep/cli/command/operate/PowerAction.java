@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
 
-/** What {@code stop}, {@code start} and {@code restart} do: ask, turn hosts off or on with lock and journal, and say what comes of it. */
+/**
+ * Implements {@code stop}, {@code start} and {@code restart}: asks for approval, powers the hosts off or on under the
+ * state lock and with a journal, and reports the result.
+ */
 enum PowerAction {
     STOP("stop", "stopped"),
     KILL("stop -kill", "killed"),
@@ -33,7 +36,7 @@ enum PowerAction {
         this.done = done;
     }
 
-    /** Does it; the result is the exit code. */
+    /** Runs the action and returns the exit code. */
     int doing(SessionOptions options, PowerOptions power) throws Exception {
         return options.doing(work -> work.withTopology(
                 (topology, project) -> carryOut(work, options.shown(), power, topology, new SwarmOperationRunner(work, project))));
@@ -49,13 +52,13 @@ enum PowerAction {
         SortedSet<Address> hosts = power.hosts(window);
         PowerSteps.Intended intended = intended(new PowerSteps(state.get(), window, topology), hosts, power.all());
         if (intended.refusal().isPresent()) {
-            operating.refuse("Nothing was done: " + intended.refusal().get());
+            operating.refuse("Nothing was changed: " + intended.refusal().get());
             return ExitCode.REFUSED;
         }
         operating.warn(intended.warnings());
         String typed = work.skep().typed() + " " + word + " " + power.typed();
         if (!power.approved() && !agrees(work, shown, hosts, typed + " -auto-approve")) {
-            operating.say("Nothing was done.");
+            operating.say("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         Optional<ExitCode> failed = operating.carriedOut(intended.steps(), typed);
@@ -77,26 +80,24 @@ enum PowerAction {
             };
         } catch (RemoteException silent) {
             throw new UserError(
-                    "Nothing was done: " + silent.getMessage()
-                            + ". Hosts that are off are turned on by skep start; all are turned off by skep stop -all",
+                    "Nothing was changed: " + silent.getMessage() + ". To power on stopped hosts, run `skep start`. To power off all hosts, run `skep stop -all`.",
                     silent);
         }
     }
 
     private boolean agrees(CommandSession work, OutputOptions shown, SortedSet<Address> hosts, String typed) {
         if (!shown.mayAsk()) {
-            throw new UserError("Nobody may be asked, so nothing was done. To have it done, type: " + typed);
+            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + typed);
         }
         String names = hosts.stream().map(Address::label).collect(Collectors.joining(", "));
-        return ConfirmationPrompt.yes(work.skep().around(), "\nShall " + names + " be " + done + "?")
+        return ConfirmationPrompt.yes(work.skep().around(), "\n" + names + " will be " + done + ". Continue?")
                 .agrees(typed);
     }
 
     private String next(CommandSession work, PowerOptions power) {
         return switch (this) {
             case STOP, KILL, SAVE ->
-                " The next plan shows that, and apply starts what is stopped. So does: "
-                        + work.skep().typed() + " start " + power.typed();
+                " The next apply will start stopped hosts again. To start them yourself, run: " + work.skep().typed() + " start " + power.typed();
             case START, RESTART -> "";
         };
     }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What may be typed behind {@code stop}, {@code start} and {@code restart}. */
+/** The arguments that {@code stop}, {@code start} and {@code restart} share. */
 final class PowerOptions {
     @Parameters(arity = "0..*", paramLabel = "HOST", description = "Host names or resource addresses.")
     private final List<String> named = new ArrayList<>();
@@ -30,15 +30,15 @@ final class PowerOptions {
         return approved;
     }
 
-    /** The hosts that are meant. */
+    /** Returns the selected hosts. */
     SortedSet<Address> hosts(ReadContext window) {
         if (all == !named.isEmpty()) {
-            throw new UserError("Which hosts? Type their names, or -all.");
+            throw new UserError("Specify either host names or -all.");
         }
         return all ? new TreeSet<>(window.outputs("host").keySet()) : HostSelection.of(window, named);
     }
 
-    /** The same words, for typing them again. */
+    /** Returns the host selection as command-line arguments, for suggesting a command. */
     String typed() {
         return all ? "-all" : DrainCommand.quoted(named);
     }

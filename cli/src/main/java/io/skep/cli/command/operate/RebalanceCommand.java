@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Spreads tasks over the nodes that may have them, after a node came back or joined. */
+/** Spreads tasks evenly across the eligible nodes, for use after a node has joined or returned. */
 @Command(
         name = "rebalance",
         description = {
@@ -64,13 +64,12 @@ public final class RebalanceCommand implements Callable<Integer> {
         String typed =
                 work.skep().typed() + " rebalance" + (services.isEmpty() ? "" : " " + DrainCommand.quoted(services));
         if (!approved && !agrees(work, typed + " -auto-approve")) {
-            operating.say("Nothing was done.");
+            operating.say("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         Optional<ExitCode> failed = operating.carriedOut(rebalancing.steps(state.get()), typed);
         if (failed.isEmpty()) {
-            operating.say("\nRebalanced: " + rebalancing.uneven().size()
-                    + (rebalancing.uneven().size() == 1 ? " service." : " services."));
+            operating.say("\nRebalanced " + rebalancing.uneven().size() + (rebalancing.uneven().size() == 1 ? " service." : " services."));
         }
         return failed.orElse(ExitCode.SUCCESS);
     }
@@ -85,9 +84,9 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     private boolean agrees(CommandSession work, String typed) {
         if (!options.shown().mayAsk()) {
-            throw new UserError("Nobody may be asked, so nothing was done. To have it done, type: " + typed);
+            throw new UserError("Approval is required, but prompts are disabled. Nothing was changed. To skip approval, run: " + typed);
         }
-        return ConfirmationPrompt.yes(work.skep().around(), "\nDo you want this to be done?")
+        return ConfirmationPrompt.yes(work.skep().around(), "\nRebalance these services?")
                 .agrees(typed);
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Turns hosts off and on again. */
+/** Drains and reboots hosts, one at a time. */
 @Command(
         name = "restart",
         description = {

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Turns hosts on that were stopped. */
+/** Powers on stopped hosts. */
 @Command(
         name = "start",
         description = "Power on stopped hosts and let them receive tasks.",

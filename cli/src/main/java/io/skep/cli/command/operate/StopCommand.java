@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Turns hosts off. */
+/** Drains hosts and powers them off. */
 @Command(
         name = "stop",
         description = {
@@ -33,7 +33,7 @@ public final class StopCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (kill && save) {
-            throw new UserError("A host is killed or saved: type only one of -kill and -save.");
+            throw new UserError("-kill and -save are mutually exclusive. Specify only one of them.");
         }
         if (kill) {
             return PowerAction.KILL.doing(options, power);

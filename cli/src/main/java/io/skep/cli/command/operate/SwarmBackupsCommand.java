@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists backups, each of which is decrypted and checked to its end. */
+/** Lists backups, decrypting and verifying each one in full. */
 @Command(name = "backups", description = "List backups and verify each one.", footer = "  skep swarm backups")
 public final class SwarmBackupsCommand implements Callable<Integer> {
     @Spec
@@ -65,7 +65,7 @@ public final class SwarmBackupsCommand implements Callable<Integer> {
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
-            throw new UncheckedIOException("cannot list " + folder, unreadable);
+            throw new UncheckedIOException("Cannot list the directory " + folder, unreadable);
         }
     }
 }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The family of commands for a swarm that is lost or might be. */
+/** Groups the subcommands for backing up a swarm and for disaster recovery. */
 @Command(
         name = "swarm",
         description = "Back up, restore, unlock or recover the swarm.",

@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Goes on with one manager where the majority of them is lost for good. */
+/** Recovers a swarm with a single manager after the quorum is permanently lost. */
 @Command(
         name = "recover",
         description = {
@@ -62,20 +62,16 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
                 case Managers.Found.Reached reached -> {
                     Optional<InterruptedRecovery> unfinished = InterruptedRecovery.on(survey.window(), reached);
                     if (unfinished.isEmpty()) {
-                        operating.say("The swarm has a leader and its majority: there is nothing to recover.");
+                        operating.say("The swarm has a leader and a quorum. There is nothing to recover.");
                         yield ExitCode.SUCCESS;
                     }
-                    operating.say("A recovery was broken off after "
-                            + reached.engine().host() + " was made the only manager. What is left to do: remove the"
-                            + " entries of "
-                            + String.join(", ", unfinished.get().left()) + ".");
+                    operating.say("A recovery was interrupted after " + reached.engine().host() + " became the only manager. These node entries" + " still have to be removed: " + String.join(", ", unfinished.get().left()) + ".");
                     yield asked(operating, state.get(), typed)
                             ? carryOut(operating, state.get(), unfinished.get().host(), typed)
                             : ExitCode.REFUSED;
                 }
                 case Managers.Found.Gone() -> {
-                    operating.say("No manager of the swarm is left, so nothing of it is. If there is a backup, make the"
-                            + " hosts and type: " + typed + " swarm restore FILE -host=NAME");
+                    operating.say("The swarm cannot be recovered, because none of its managers remains. If you have a backup, create" + " the hosts and run `" + typed + " swarm restore FILE -host=NAME`.");
                     yield ExitCode.FAILED;
                 }
                 case Managers.Found.Silent(String why, Optional<LeaderlessSwarm> headless) -> {
@@ -98,7 +94,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
 
     private boolean asked(SwarmOperationRunner operating, State state, String typed) {
         if (!disaster) {
-            operating.say("Nothing was done. Where the others are lost for good, type: " + typed + AGAIN);
+            operating.say("Nothing was changed. If the other managers are permanently lost, run `" + typed + AGAIN + "`.");
             return false;
         }
         if (approved) {
@@ -107,7 +103,7 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         ConfirmationPrompt question = ConfirmationPrompt.name(options.skep().around(), state.topology());
         boolean agreed = options.shown().mayAsk() && question.agrees(typed + AGAIN + " -auto-approve");
         if (!agreed) {
-            operating.say("Nothing was done.");
+            operating.say("Canceled. Nothing was changed.");
         }
         return agreed;
     }
@@ -117,25 +113,14 @@ public final class SwarmRecoverCommand implements Callable<Integer> {
         List<Step> steps = RecoveryOperations.recovery(state, host, operating.stamp());
         Optional<ExitCode> failed = operating.carriedOut(steps, typed + AGAIN);
         if (failed.isEmpty()) {
-            operating.say("\nThe swarm goes on with one manager. To bring the others back, type: " + typed + " apply");
+            operating.say("\nThe swarm now runs with one manager. To restore the other managers, run `" + typed + " apply`.");
         }
         return failed.orElse(ExitCode.SUCCESS);
     }
 
     private static String told(LeaderlessSwarm headless, SurvivingManagers survivors) {
         String best = survivors.best().label();
-        return sentence(headless.words()) + "\n\n"
-                + "How far the raft logs go, of those that answer:\n"
-                + survivors.reasons().stream().map(each -> "  " + each + "\n").collect(Collectors.joining())
-                + "\nWhat will be done:\n"
-                + "  1. Keep a copy of the raft log, certificates and keys on " + best + ", beside the original.\n"
-                + "  2. Make " + best + " the only manager, with what its raft log holds of services, networks, secrets"
-                + " and nodes.\n"
-                + "  3. Remove the entries of the other managers.\n"
-                + "\nWhat is lost: changes that the others took up and " + best
-                + " did not hear of before they went; the"
-                + " identities of the others, so that those\nthat come back leave and join again. Tasks that run go on"
-                + " running; those of lost hosts start elsewhere.";
+        return sentence(headless.words()) + "\n\n" + "Raft log positions of the reachable managers:\n" + survivors.reasons().stream().map(each -> "  " + each + "\n").collect(Collectors.joining()) + "\nskep will perform the following actions:\n" + "  1. Back up the Raft log, certificates and keys on " + best + ", next to the originals.\n" + "  2. Make " + best + " the only manager, with the services, networks, secrets and nodes" + " in its Raft log.\n" + "  3. Remove the node entries of the other managers.\n" + "\nChanges that the other managers accepted but did not replicate to " + best + " will be lost.\n" + "The other managers lose their identities, so any that return must leave and rejoin the swarm.\n" + "Running tasks keep running. Tasks of lost hosts are rescheduled on other nodes.";
     }
 
     private static String sentence(String words) {

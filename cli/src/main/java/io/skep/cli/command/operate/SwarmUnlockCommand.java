@@ -24,7 +24,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Brings locked managers the key that somebody kept, where no manager is left that could tell it. */
+/**
+ * Unlocks autolocked managers with a key that the user supplies, for when no unlocked manager is left to provide it.
+ */
 @Command(
         name = "unlock",
         description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
@@ -54,23 +56,23 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
                 EngineApi engine = HostEngines.act(reach.connect(manager.as("host")), manager);
                 if (Membership.of(engine).locked()) {
                     engine.post(ApiPath.to("/swarm/unlock"), EngineJson.object().put("UnlockKey", key(work, manager)));
-                    operating.say(manager.label() + " is unlocked.");
+                    operating.say("Unlocked " + manager.label() + ".");
                     unlocked++;
                 }
             } catch (EngineError refused) {
-                failed.add(manager.label() + ": the key in " + KEY + " does not open it (" + refused.words() + ")");
+                failed.add(manager.label() + " rejected the key in " + KEY + " (" + refused.words() + ")");
             } catch (RemoteException silent) {
                 failed.add(String.valueOf(silent.getMessage()));
             }
         }
         if (!failed.isEmpty()) {
-            operating.refuse("Not every manager could be unlocked: " + String.join("; ", failed));
+            operating.refuse("Some managers could not be unlocked: " + String.join("; ", failed));
             return ExitCode.FAILED;
         }
         operating.say(
                 unlocked == 0
-                        ? "No manager is locked. There is nothing to do."
-                        : "To see whether all is well, type: " + work.skep().typed() + " status");
+                        ? "No manager is locked. Nothing to do."
+                        : "To check the swarm's health, run `" + work.skep().typed() + " status`.");
         return ExitCode.SUCCESS;
     }
 
@@ -78,10 +80,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         String key = work.skep().environment().getOrDefault(KEY, "");
         if (key.isBlank()) {
             throw new UserError(
-                    manager.label() + " is locked, and " + KEY + " is not set. Put the key into it that docker"
-                            + " swarm unlock-key told when a manager was open, and type: "
-                            + work.skep().typed()
-                            + " swarm unlock");
+                    manager.label() + " is locked, and " + KEY + " is not set. Set it to the key that `docker swarm unlock-key`" + " printed on an unlocked manager, then run `" + work.skep().typed() + " swarm unlock`.");
         }
         return key.strip();
     }

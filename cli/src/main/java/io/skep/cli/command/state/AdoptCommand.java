@@ -14,7 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes a topology for a swarm that was made by hand. Only looks at hosts; writes files of the topology's folder. */
+/**
+ * Generates a topology for a swarm that was created outside skep. Hosts are only read; files are written to the
+ * topology's directory.
+ */
 @Command(
         name = "adopt",
         description = {
@@ -64,7 +67,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
     private ExitCode adopt(CommandSession work) throws InterruptedException {
         if (!out.endsWith(".hcl")) {
-            throw new UserError("A topology is written in *.hcl, not in " + out + ".");
+            throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
         AdoptWorkflow adopting = new AdoptWorkflow(work, out);
         HostBlockWriter machines = new HostBlockWriter(user, Optional.ofNullable(key), port, Optional.ofNullable(knownHosts));

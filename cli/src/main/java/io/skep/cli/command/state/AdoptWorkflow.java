@@ -26,7 +26,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What {@code skep adopt} does, as a story: look at the hosts, read the swarm, write the files, tell what is in them. */
+/**
+ * Implements {@code skep adopt}: refreshes the hosts, reads the swarm, writes the topology files and reports what they
+ * contain.
+ */
 final class AdoptWorkflow {
 
     private static final String HOSTS = "hosts.hcl";
@@ -42,13 +45,13 @@ final class AdoptWorkflow {
         this.files = new GeneratedFiles(work.skep().directory());
     }
 
-    /** A swarm of hosts that are in the topology. */
+    /** Adopts the swarm that runs on the hosts already in the topology. */
     ExitCode ofTheTopology() throws InterruptedException {
         files.refuse(out);
         return work.withTopology(this::adopt);
     }
 
-    /** A swarm of hosts that are found from these managers: the topology's hosts are written first. */
+    /** Adopts the swarm of the given managers. Its hosts are discovered and written to {@code hosts.hcl} first. */
     ExitCode of(List<String> managers, HostBlockWriter machines) throws InterruptedException {
         files.refuse(out);
         files.refuse(HOSTS);
@@ -67,11 +70,11 @@ final class AdoptWorkflow {
         }
     }
 
-    /** Writes a host for every node that its managers know, under its own name. */
+    /** Writes a host block for every node that the managers know, labeled with the node's hostname. */
     private ExitCode found(Topology topology, LoadedTopology project, HostBlockWriter machines) throws InterruptedException {
         Sight sight = look(topology, project);
         if (sight.live().members().isEmpty()) {
-            // A legacy swarm names engines, not hosts: those that were typed are all that is known.
+            // A legacy swarm lists engines, not hosts, so only the hosts from the command line are known.
             return ExitCode.SUCCESS;
         }
         TreeMap<String, String> all = new TreeMap<>();
@@ -95,10 +98,10 @@ final class AdoptWorkflow {
         return ExitCode.SUCCESS;
     }
 
-    /** What was seen; {@code state} is what was recorded before. */
+    /** The live swarm that was read. {@code state} is the prior state. */
     private record Sight(State state, ReadContext window, LiveSwarm live) {
 
-        /** Hosts and engines of its nodes that no state has. */
+        /** Returns the hosts and engines of the swarm's nodes that are not in the state, with their import IDs. */
         SortedMap<Address, String> untaken() {
             TreeMap<Address, String> untaken = new TreeMap<>();
             for (Address host : live.blocks().keySet()) {
@@ -116,7 +119,7 @@ final class AdoptWorkflow {
         try {
             return new Sight(seen.state(), seen.window(), LiveSwarmReader.of(seen.window(), seen.hosts()));
         } catch (RemoteException failed) {
-            throw new UserError("The swarm could not be read: " + failed.getMessage(), failed);
+            throw new UserError("Cannot read the swarm: " + failed.getMessage(), failed);
         }
     }
 
@@ -125,20 +128,18 @@ final class AdoptWorkflow {
                 .filter(each -> !MAY_BE_THERE.contains(each.kind()))
                 .findFirst()
                 .ifPresent(more -> {
-                    throw new UserError("The topology asks for " + more
-                            + " already. adopt writes the swarm of a topology that has hosts only; to take up single"
-                            + " things, write import blocks");
+                    throw new UserError("The topology already declares " + more + ". `skep adopt` requires a topology that contains only hosts." + " To import individual resources, use import blocks.");
                 });
     }
 
     private void tell(LiveSwarm live, Set<String> edited) {
         StringBuilder text = new StringBuilder("Wrote ").append(out);
-        edited.forEach(file -> text.append(", changed the hosts in ").append(file));
+        edited.forEach(file -> text.append(", updated the hosts in ").append(file));
         text.append(".\n\n").append(new AdoptReport(live).text());
         String skep = work.skep().typed();
-        text.append("\nNothing was changed on any host. Look at it with: ")
+        text.append("\nNo host was changed. To review the import, run: ")
                 .append(skep)
-                .append(" plan\nTake it up, without a change, with: ")
+                .append(" plan\nTo import the swarm without changing it, run: ")
                 .append(skep)
                 .append(" apply");
         work.skep().around().out().println(text);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Breaks the lock of a run that will never give it up. */
+/** Releases a state lock that its holder will never release. */
 @Command(
         name = "force-unlock",
         description = {
@@ -57,14 +57,14 @@ public final class ForceUnlockCommand implements Callable<Integer> {
         }
         if (held.isPresent()) {
             String warning = leases.health(held.get()) == LockHolder.Health.AT_WORK
-                    ? " It was heard of a moment ago: if it is still at work, two runs will change the same hosts."
+                    ? " Its holder sent a heartbeat moments ago. If it is still running, two runs will change the same hosts."
                     : "";
-            if (!confirmed("The lock is held: " + held.get().record() + "." + warning)) {
+            if (!confirmed("The state is locked: " + held.get().record() + "." + warning)) {
                 return ExitCode.FAILED.number();
             }
         }
         LockHolder broken = leases.force(id);
-        skep.around().out().println("Broke the lock that was held: " + broken.record() + ".");
+        skep.around().out().println("Released the lock: " + broken.record() + ".");
         return ExitCode.SUCCESS.number();
     }
 
@@ -83,11 +83,11 @@ public final class ForceUnlockCommand implements Callable<Integer> {
 
     private boolean confirmed(String situation) {
         if (forced
-                || ConfirmationPrompt.yes(skep.around(), situation + "\nShall skep break it?")
+                || ConfirmationPrompt.yes(skep.around(), situation + "\nForce-unlock the state?")
                         .agrees("skep force-unlock -force " + id)) {
             return true;
         }
-        skep.around().out().println("Nothing was done.");
+        skep.around().out().println("Canceled. Nothing was changed.");
         return false;
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Takes up one thing that is there already: from then on skep looks after it. Nothing is changed on it. */
+/** Brings one existing resource under skep's management, without changing it. */
 @Command(
         name = "import",
         description = {"Bring an existing resource under skep's management.", "The resource itself is not changed."},
@@ -44,11 +44,11 @@ public final class ImportCommand implements Callable<Integer> {
 
     private ExitCode take(CommandSession work) throws InterruptedException {
         if (options.planning().decides()) {
-            throw new UserError("import takes up the one resource it is given, and nothing else is planned with it.");
+            throw new UserError("`skep import` imports only the given resource. It cannot be combined with -target, -exclude," + " -replace, -refresh-only or -forget-unreachable.");
         }
         Address wanted = parsed();
         if (work.store().load().flatMap((State state) -> state.recorded(wanted)).isPresent()) {
-            throw new UserError(wanted + " is in the state already. To let go of it first, use a removed block.");
+            throw new UserError(wanted + " is already in the state. To import it again, first remove it from the state with a removed block.");
         }
         return work.withTopology((topology, project) -> take(wanted, work, topology, project));
     }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The family of commands about the lock on the state. */
+/** Groups the subcommands for the state lock. */
 @Command(
         name = "lock",
         description = "Inspect the lock on the state.",

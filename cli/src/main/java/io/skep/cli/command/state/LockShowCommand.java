@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows who holds the lock. Does not wait for it. */
+/** Shows who holds the state lock, without waiting for it. */
 @Command(
         name = "show",
         description = "Show who holds the lock, and whether that run is alive.",
@@ -61,12 +61,15 @@ public final class LockShowCommand implements Callable<Integer> {
                             holding.map(held -> text(held, leases)).stream(),
                             server.map(lock -> text(lock, skep)).stream())
                     .toList();
-            skep.around().out().println(parts.isEmpty() ? "Nobody holds the lock." : String.join("\n\n", parts));
+            skep.around().out().println(parts.isEmpty() ? "The state is not locked." : String.join("\n\n", parts));
         }
         return ExitCode.SUCCESS.number();
     }
 
-    /** Querying the server's lock needs write access, which showing the lease does not. */
+    /**
+     * Returns the server's own lock, or empty with a warning if the query fails. Unlike reading the lease, the query
+     * needs write access.
+     */
     private static Optional<ServerLock> serverLock(Leases leases, SkepCommand skep) {
         try {
             return leases.serverLock();
@@ -87,18 +90,12 @@ public final class LockShowCommand implements Callable<Integer> {
     private static String text(LockHolder holding, Leases leases) {
         LockRecord lock = holding.record();
         String fares = switch (leases.health(holding)) {
-            case AT_WORK -> "at work";
+            case AT_WORK -> "active";
             case SILENT ->
-                "silent for longer than its lease of " + lock.leaseLength().toSeconds()
-                        + "s. If it will never go on, end that process, or type: skep force-unlock " + lock.id();
-            case DEAD -> "its process is gone; the next command takes the lock over by itself";
+                "no heartbeat for longer than the lease of " + lock.leaseLength().toSeconds() + "s. If the run is stuck, end its process or run: skep force-unlock " + lock.id();
+            case DEAD -> "the process has exited; the next command takes over the lock automatically";
         };
-        return "Held for   " + lock.operation()
-                + "\nBy         " + lock.user() + " on " + lock.machineName() + ", process " + lock.pid()
-                + "\nSince      " + lock.since()
-                + "\nHeard of   " + holding.heard()
-                + "\nIt is      " + fares
-                + "\nID         " + lock.id();
+        return "Operation  " + lock.operation() + "\nWho        " + lock.user() + " on " + lock.machineName() + ", process " + lock.pid() + "\nCreated    " + lock.since() + "\nHeartbeat  " + holding.heard() + "\nStatus     " + fares + "\nID         " + lock.id();
     }
 
     private static Map<String, Object> document(Optional<LockHolder> holding, Leases leases) {

@@ -25,7 +25,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Finds hosts that bear the topology's name and are in no state that is kept here, and takes down those of a lost one. */
+/**
+ * Finds hosts that are tagged with the topology's name but are in none of its states, and destroys the hosts of a lost
+ * state.
+ */
 @Command(
         name = "orphans",
         description = {
@@ -52,7 +55,7 @@ public final class OrphansCommand implements Callable<Integer> {
                 work -> work.withTopology((topology, project) -> locked(work, topology, new SwarmOperationRunner(work, project))));
     }
 
-    /** Whoever takes hosts down keeps others from taking them up meanwhile. */
+    /** Holds the state lock while destroying, so that no other run can import the hosts in the meantime. */
     private ExitCode locked(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
         if (lost == null) {
             return orphans(work, topology, operating);
@@ -63,7 +66,7 @@ public final class OrphansCommand implements Callable<Integer> {
     }
 
     private ExitCode orphans(CommandSession work, Topology topology, SwarmOperationRunner operating) throws InterruptedException {
-        // What can be read of it: a damaged or lost state is when orphans are looked for.
+        // Use whatever is readable: users look for orphans precisely when the state is damaged or lost.
         SalvageResult salvaged = work.keeping().store().salvage();
         salvaged.told().forEach(operating::say);
         State state = salvaged.state()
@@ -72,9 +75,7 @@ public final class OrphansCommand implements Callable<Integer> {
         if (lost != null) {
             if (salvaged.state().isEmpty() && !salvaged.told().isEmpty()) {
                 throw new UserError(
-                        "There is a state in " + work.keeping().store().place()
-                                + " that cannot be read, and these hosts may be its own. Give its key; where that is lost for good,"
-                                + " move the state away first. Nothing was destroyed.");
+                        "The state in " + work.keeping().store().place() + " cannot be read, and these hosts may belong to it. Provide its encryption key. If the key is" + " permanently lost, move the state elsewhere first. Nothing was destroyed.");
             }
             refuseKept(work, state, others, lost);
         }
@@ -101,16 +102,9 @@ public final class OrphansCommand implements Callable<Integer> {
         String typed = work.skep().typed();
         orphans.stream().map(TaggedHosts.Host::lineage).distinct().forEach(lineage -> {
             if (lineage.equals(state.lineage())) {
-                operating.say("\nThe state that is kept here lost its record of some. To take them up, type: " + typed
-                        + " recover");
+                operating.say("\nSome of these hosts belong to the current state but are missing from it. To import them, run: " + typed + " recover");
             } else {
-                operating.say("\nOf the lineage " + lineage
-                        + ": where another folder keeps its state, leave them alone."
-                        + (state.resources().isEmpty()
-                                ? "\nWhere that is lost, they are taken up again by: " + typed + " recover -lineage="
-                                        + lineage
-                                : "")
-                        + "\nWhere that is lost, they are taken down by: " + typed + " orphans -destroy=" + lineage);
+                operating.say("\nLineage " + lineage + ": if its state is in another directory, leave these hosts alone." + (state.resources().isEmpty() ? "\nIf that state is lost, import the hosts with: " + typed + " recover -lineage=" + lineage : "") + "\nIf that state is lost, destroy the hosts with: " + typed + " orphans -destroy=" + lineage);
             }
         });
     }
@@ -118,8 +112,7 @@ public final class OrphansCommand implements Callable<Integer> {
     private static void refuseKept(CommandSession work, State state, OtherWorkspaces others, String lineage) {
         String typed = work.skep().typed();
         if (lineage.equals(state.lineage())) {
-            throw new UserError("That is the lineage of the state that is kept here. To take everything down, type: "
-                    + typed + " destroy");
+            throw new UserError("That lineage belongs to the current state. To destroy all of its resources, run `" + typed + " destroy`.");
         }
         others.refuseKept(lineage, typed);
         others.refuseUnread(lineage, typed);
@@ -131,8 +124,7 @@ public final class OrphansCommand implements Callable<Integer> {
                 .filter(each -> each.lineage().equals(lineage))
                 .toList();
         if (chosen.isEmpty()) {
-            operating.say(orphans.unasked() + "No host of \"" + topology.name() + "\" bears the lineage " + lineage
-                    + ". There is nothing to do.");
+            operating.say(orphans.unasked() + "No host of \"" + topology.name() + "\" is tagged with lineage " + lineage + ". Nothing to do.");
             return orphans.marked().silent().isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED;
         }
         OrphanStateStore left = OrphanStateStore.of(topology.name(), lineage, chosen);
@@ -142,21 +134,21 @@ public final class OrphansCommand implements Callable<Integer> {
         }
         work.report().plan(plan.get(), new TreeMap<>());
         if (!orphans.unasked().isEmpty()) {
-            // Else whoever reads that all of these are destroyed believes that none is left.
+            // Show which drivers could not be queried. Otherwise the user would assume that no orphans remain
+            // afterward.
             operating.say(orphans.unasked().stripTrailing());
         }
         String typed = work.skep().typed() + " orphans -destroy=" + lineage;
         ConfirmationPrompt question = ConfirmationPrompt.yes(
                 work.skep().around(),
-                "\nShall skep destroy " + (chosen.size() == 1 ? "this host" : "these " + chosen.size() + " hosts")
-                        + " and all that is on them?");
+                "\nDestroy " + (chosen.size() == 1 ? "this host and all its data?" : "these " + chosen.size() + " hosts and all their data?"));
         if (!approved && !(options.shown().mayAsk() && question.agrees(typed + " -auto-approve"))) {
-            operating.say("Nothing was done.");
+            operating.say("Canceled. Nothing was changed.");
             return ExitCode.FAILED;
         }
         Optional<ExitCode> failed = operating.carriedOut(plan.get(), left::in, typed);
         if (failed.isEmpty()) {
-            operating.say("\nDestroyed: " + chosen.size() + (chosen.size() == 1 ? " host." : " hosts."));
+            operating.say("\nDestroyed " + chosen.size() + (chosen.size() == 1 ? " host." : " hosts."));
         }
         return failed.orElse(ExitCode.SUCCESS);
     }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a damaged, torn or lost state good again, from what can be read of it and from the world. */
+/** Rebuilds a damaged, partially written or lost state from its readable parts and from the real infrastructure. */
 @Command(
         name = "recover",
         description = {
@@ -68,7 +68,7 @@ public final class RecoverCommand implements Callable<Integer> {
             if (salvaged.state()
                     .filter(state -> state.lineage().equals(recovery.state().lineage()))
                     .isEmpty()) {
-                // The only lineage that is found may be that of a living neighbour.
+                // The only lineage that was found may belong to another workspace that is still in use.
                 OtherWorkspaces.of(options.skep(), options.given())
                         .refuseKept(recovery.state().lineage(), options.skep().typed());
             }
@@ -81,38 +81,35 @@ public final class RecoverCommand implements Callable<Integer> {
         return new SalvageResult(
                 Optional.of(state),
                 false,
-                List.of("Took generation " + serial + ". What was done after it is not in it."));
+                List.of("Using generation " + serial + ". It does not include later changes."));
     }
 
     private ExitCode write(BackendStateStore store, SalvageResult salvaged, RecoveryResult recovery) {
-        recovery.adopted().forEach(address -> say("Found and adopted: " + address));
+        recovery.adopted().forEach(address -> say("Found and imported: " + address));
         recovery.explained().forEach(this::say);
         int resources = recovery.state().resources().size();
         if (salvaged.whole() && recovery.adopted().isEmpty() && recovery.state().neverApplied()) {
             say(
-                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label "
-                            + Ownership.LINEAGE_LABEL + " of something that skep created, and run: "
-                            + options.skep().typed() + " recover -lineage=LINEAGE");
+                    "The state is empty, and nothing was found to recover. If a state was lost, read its lineage from the label " + Ownership.LINEAGE_LABEL + " of a resource that skep created, and run: " + options.skep().typed() + " recover -lineage=LINEAGE");
             return ExitCode.SUCCESS;
         } else if (salvaged.whole() && recovery.adopted().isEmpty()) {
             say(
-                    "The state is whole, and nothing of ours was found that it does not record. There is nothing to recover.");
+                    "The state is intact, and none of this topology's resources is missing from it. There is nothing to recover.");
             return ExitCode.SUCCESS;
         } else if (tried) {
-            say("Would record a state of " + resources + " resources. Nothing was written.");
+            say("Would write a state with " + resources + " resources. Nothing was written.");
             return ExitCode.SUCCESS;
         }
         ConfirmationPrompt question = ConfirmationPrompt.yes(
                 options.skep().around(),
-                "\nShall skep record this state of " + resources + " resources in place of what is there?");
+                "\nReplace the current state with this state of " + resources + " resources?");
         if (!approved
                 && !(options.shown().mayAsk() && question.agrees(options.skep().typed() + " recover -auto-approve"))) {
-            say("Nothing was written.");
+            say("Canceled. Nothing was written.");
             return ExitCode.FAILED;
         }
         State next = store.supersede(recovery.state());
-        say("Recorded a state of " + resources + " resources with serial " + next.serial()
-                + ". To see how it fits the world, type: " + options.skep().typed() + " plan");
+        say("Wrote a state with " + resources + " resources and serial " + next.serial() + ". Run `" + options.skep().typed() + " plan` to compare it with the real infrastructure.");
         return ExitCode.SUCCESS;
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The family of commands about what is recorded. */
+/** Groups the subcommands that inspect and modify the state. */
 @Command(
         name = "state",
         description = "Inspect and modify the state.",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lists what is kept of earlier states. */
+/** Lists the stored generations of the state. */
 @Command(
         name = "generations",
         description = {
@@ -28,23 +28,23 @@ public final class StateGenerationsCommand implements Callable<Integer> {
         SkepCommand skep = SkepCommand.of(spec);
         List<Generation> generations = skep.store().generations().list();
         if (generations.isEmpty()) {
-            skep.around().out().println("Nothing is kept here yet.");
+            skep.around().out().println("No state exists yet.");
         }
         generations.forEach(each -> skep.around().out().println(line(each)));
         return ExitCode.SUCCESS.number();
     }
 
     private static String line(Generation generation) {
-        String what = generation.opened().map(JournalEntry.Opened::operation).orElse("begun");
+        String what = generation.opened().map(JournalEntry.Opened::operation).orElse("initial");
         String when = generation.opened().map(opened -> "  " + opened.at()).orElse("");
         String outcome = generation
                 .outcome()
                 .map(word -> "  " + word)
-                .orElse(generation.opened().isPresent() ? "  broken off" : "");
+                .orElse(generation.opened().isPresent() ? "  interrupted" : "");
         String holds = generation
                 .state()
                 .map(state -> "  " + state.resources().size() + " resources")
-                .orElse("  no snapshot that can be read");
+                .orElse("  no readable snapshot");
         return generation.serial() + "  " + what + when + outcome + holds;
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists what is recorded, one address a line. */
+/** Lists the resources in the state, one address per line. */
 @Command(
         name = "list",
         description = "List the resources in the state.",

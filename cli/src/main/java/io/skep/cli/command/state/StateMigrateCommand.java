@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Moves the state from the folder {@code .skep} to the place that the topology names. */
+/** Moves the state from the {@code .skep} directory to the backend that the topology configures. */
 @Command(
         name = "migrate",
         description = {
@@ -35,8 +35,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         BackendConfig there = options.keeping();
         if (there.settings().place().isEmpty()) {
-            throw new UserError("The topology names no place for its state, so it stays in .skep. A place is named like"
-                    + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
+            throw new UserError("The topology configures no backend, so the state stays in .skep. Configure one like" + " this: skep { state { postgres { url = \"postgresql://db.example.org/skep\" } } }");
         }
         if (Backends.keyedByDirectory(there.settings())) {
             declareName(there);
@@ -49,19 +48,19 @@ public final class StateMigrateCommand implements Callable<Integer> {
             State state = from.load().orElseThrow(StateUpdate::nothingYet);
             if (to.generations().newest().isPresent()) {
                 throw new UserError(
-                        "There is a state in " + to.place() + " already. Nothing was moved. To put the one of"
-                                + " this folder in its place all the same, use skep state pull and skep state push.");
+                        "A state already exists in " + to.place() + ". Nothing was migrated. To overwrite it with" + " the local state, use `skep state pull` and `skep state push`.");
             }
             State moved = to.supersede(state);
-            options.say("The state is now in " + to.place() + ", with "
-                    + moved.resources().size() + " resources and serial " + moved.serial()
-                    + ". What was in .skep/state is in .skep/state-migrated.");
+            options.say("Migrated the state to " + to.place() + ", with " + moved.resources().size() + " resources and serial " + moved.serial() + ". The previous local state was moved from .skep/state to .skep/state-migrated.");
         }
         setAside(there.skep().ownFolder());
         return ExitCode.SUCCESS.number();
     }
 
-    /** The state stays under its key. Once the topology declares that name, every checkout finds it. */
+    /**
+     * Adds the state's current name to the topology, so that every checkout finds it. The state itself stays under its
+     * key.
+     */
     private void declareName(BackendConfig there) {
         String place = there.store().place();
         String name = there.settings().name().text();
@@ -75,7 +74,7 @@ public final class StateMigrateCommand implements Callable<Integer> {
             Files.move(ownFolder.resolve("state"), ownFolder.resolve("state-migrated"));
         } catch (IOException failed) {
             throw new UncheckedIOException(
-                    "The state was moved, but " + ownFolder.resolve("state") + " could not be renamed. Remove it.",
+                    "The state was migrated, but " + ownFolder.resolve("state") + " could not be renamed. Remove it manually.",
                     failed);
         }
     }

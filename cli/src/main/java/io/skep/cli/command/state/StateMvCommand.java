@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Gives what is recorded another address. Nothing is done to the thing itself. */
+/** Moves resources to another address in the state. The real resources are not changed. */
 @Command(
         name = "mv",
         description = "Move a resource to another address in the state.",
@@ -53,8 +53,7 @@ public final class StateMvCommand implements Callable<Integer> {
             moving.moves().forEach((old, now) -> out.println((tried ? "Would move " : "Moved ") + old + " to " + now));
             return moving.state();
         });
-        out.println("Nothing was done to what it is about. Run plan: a driver that finds its hosts by their address may"
-                + " not find one that was moved.");
+        out.println("No real resource was changed. Run `skep plan` to check the result: a driver that finds hosts by" + " resource address may not find a moved host.");
         return ExitCode.SUCCESS.number();
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Puts a document that {@code state pull} printed in place of the state. */
+/** Replaces the state with a document that {@code state pull} printed. */
 @Command(
         name = "push",
         description = "Replace the state with the output of state pull.",
@@ -57,9 +57,7 @@ public final class StatePushCommand implements Callable<Integer> {
             State next = store.supersede(pushed);
             skep.around()
                     .out()
-                    .println("The state is now the document's, with "
-                            + next.resources().size() + " resources and serial " + next.serial()
-                            + ". Run plan to see how it fits the world.");
+                    .println("Pushed the state, with " + next.resources().size() + " resources and serial " + next.serial() + ". Run `skep plan` to compare it with the real infrastructure.");
         }
         return ExitCode.SUCCESS.number();
     }
@@ -67,17 +65,15 @@ public final class StatePushCommand implements Callable<Integer> {
     private void mustFollow(State there, State pushed) {
         Optional<String> why = Optional.empty();
         if (!there.lineage().equals(pushed.lineage())) {
-            why = Optional.of("it is of another state: its lineage is " + pushed.lineage() + ", and the one here is "
-                    + there.lineage());
+            why = Optional.of("its lineage " + pushed.lineage() + " differs from the current state's lineage " + there.lineage());
         } else if (pushed.serial() < there.serial()) {
             why = Optional.of(
-                    "it is older: its serial is " + pushed.serial() + ", and the one here is " + there.serial());
+                    "its serial " + pushed.serial() + " is older than the current state's serial " + there.serial());
         } else if (pushed.serial() == there.serial() && !pushed.equals(there)) {
-            why = Optional.of("both have the serial " + there.serial() + " and they differ");
+            why = Optional.of("it differs from the current state but has the same serial " + there.serial());
         }
         why.ifPresent(reason -> {
-            throw new UserError("The document was not taken, for " + reason
-                    + ". Nothing was changed. If you are sure, type: skep state push -force " + file);
+            throw new UserError("Cannot push the state: " + reason + ". Nothing was changed. To overwrite the current state anyway, run `skep state push -force " + file + "`.");
         });
     }
 

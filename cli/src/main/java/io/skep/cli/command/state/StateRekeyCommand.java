@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Writes everything kept of a state anew, with the key that is configured now. */
+/** Rewrites the state and all its generations with the currently configured encryption key. */
 @Command(
         name = "rekey",
         description = {
@@ -40,10 +40,8 @@ public final class StateRekeyCommand implements Callable<Integer> {
             store.reseal();
             options.say(
                     keeping.sealing().seals()
-                            ? "The state and its generations are encrypted with the key configured now. Its serial is "
-                                    + next.serial() + "."
-                            : "No key is configured: the state and its generations are now in clear. Its serial is "
-                                    + next.serial() + ".");
+                            ? "The state and its generations are now encrypted with the current key. The serial is " + next.serial() + "."
+                            : "No key is configured, so the state and its generations are now unencrypted. The serial is " + next.serial() + ".");
             if (!keeping.sealing().seals()
                     && !new KeyDirectory(directory).read().isEmpty()) {
                 options.say("The backend holds no SSH keys or CA without encryption. Back up "
@@ -56,7 +54,7 @@ public final class StateRekeyCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** Names what is still readable without the new key. */
+    /** Warns about copies of the state that are still readable without the new key. */
     private void reportOtherCopies(BackendConfig keeping) {
         Path directory = keeping.workspace().folder();
         if (Files.isDirectory(directory)) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Forgets what is recorded. Nothing is done to the thing itself. */
+/** Removes resources from the state. The real resources are not changed. */
 @Command(
         name = "rm",
         description = "Remove a resource from the state without destroying it.",
@@ -44,7 +44,7 @@ public final class StateRmCommand implements Callable<Integer> {
         skep.around()
                 .out()
                 .println(
-                        "Nothing was done to what it is about. What the topology still names, the next apply takes on again.");
+                        "No real resource was changed. The next apply manages a removed resource again if it is still in the topology.");
         return ExitCode.SUCCESS.number();
     }
 
@@ -53,7 +53,7 @@ public final class StateRmCommand implements Callable<Integer> {
         typed.forEach(each -> meant.addAll(StateAddresses.meantBy(each, state)));
         State after = state;
         for (Address address : meant) {
-            skep.around().out().println((tried ? "Would forget " : "Forgot ") + address);
+            skep.around().out().println((tried ? "Would remove " : "Removed ") + address);
             after = after.without(address);
         }
         return after;

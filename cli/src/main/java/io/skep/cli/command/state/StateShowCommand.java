@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Shows everything recorded of one resource. */
+/** Shows everything that the state contains about one resource. */
 @Command(name = "show", description = "Show one resource in the state.", footer = "  skep state show service.web")
 public final class StateShowCommand implements Callable<Integer> {
     @Spec
@@ -43,13 +43,6 @@ public final class StateShowCommand implements Callable<Integer> {
     }
 
     private UserError unknown(SortedMap<Address, ResourceState> resources) {
-        return new UserError("Nothing is recorded of " + wanted + "."
-                + Suggestions.to(
-                                wanted,
-                                resources.keySet().stream()
-                                        .map(Address::toString)
-                                        .toList())
-                        .map(close -> " Did you mean " + close + "?")
-                        .orElse(" skep state list shows all there is."));
+        return new UserError(wanted + " is not in the state." + Suggestions.to(wanted, resources.keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
     }
 }

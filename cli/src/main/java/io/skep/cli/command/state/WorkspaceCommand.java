@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The family of commands about workspaces: several clusters from one topology. */
+/** Implements the workspace subcommands, which manage several clusters from one topology. */
 @Command(
         name = "workspace",
         description = {"Manage several clusters from one topology.", "Each workspace has a state of its own."},
@@ -61,7 +61,7 @@ public final class WorkspaceCommand implements Callable<Integer> {
         Workspace made = named(name);
         Workspaces workspaces = workspaces(variables);
         if (workspaces.exists(made)) {
-            throw new UserError("There is a workspace \"" + name + "\" already. To use it: " + typed("select " + name));
+            throw new UserError("Workspace \"" + name + "\" already exists. To switch to it, run `" + typed("select " + name) + "`.");
         }
         use(made, workspaces);
         return ExitCode.SUCCESS.number();
@@ -75,7 +75,7 @@ public final class WorkspaceCommand implements Callable<Integer> {
         Workspace wanted = named(name);
         Workspaces workspaces = wanted.isDefault() ? Workspaces.local(SkepCommand.of(spec)) : workspaces(variables);
         if (!orCreate && !workspaces.exists(wanted)) {
-            throw new UserError("There is no workspace \"" + name + "\". To make it: " + typed("new " + name));
+            throw new UserError("Workspace \"" + name + "\" does not exist. To create it, run `" + typed("new " + name) + "`.");
         }
         use(wanted, workspaces);
         return ExitCode.SUCCESS.number();
@@ -102,10 +102,10 @@ public final class WorkspaceCommand implements Callable<Integer> {
         List<VariableInput> given = variables.given(skep.directory());
         Workspaces workspaces = Workspaces.of(skep, given);
         if (!workspaces.exists(gone)) {
-            throw new UserError("There is no workspace \"" + name + "\".");
+            throw new UserError("Workspace \"" + name + "\" does not exist.");
         }
         if (gone.name().equals(current().name())) {
-            throw new UserError("The workspace \"" + name + "\" is in use. First: " + typed("select default"));
+            throw new UserError("Workspace \"" + name + "\" is the current workspace and cannot be deleted. Run `" + typed("select default") + "` first.");
         }
         BackendStateStore store = BackendConfig.in(gone, skep, given).store();
         Runnable check = force ? () -> {} : () -> requireEmpty(store, name);
@@ -116,17 +116,14 @@ public final class WorkspaceCommand implements Callable<Integer> {
             store.deleteWithoutLock();
         }
         workspaces.remove(gone);
-        say("Deleted the workspace \"" + name + "\".");
+        say("Deleted workspace \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }
 
     private void requireEmpty(BackendStateStore store, String name) {
         int recorded = store.load().map(state -> state.resources().size()).orElse(0);
         if (recorded > 0) {
-            throw new UserError("The workspace \"" + name + "\" still records " + recorded
-                    + " resources. Destroy them first (SKEP_WORKSPACE=" + name + " "
-                    + SkepCommand.of(spec).typed()
-                    + " destroy), or leave them behind with -force.");
+            throw new UserError("Workspace \"" + name + "\" still has " + recorded + " resources in its state. Destroy them first with `SKEP_WORKSPACE=" + name + " " + SkepCommand.of(spec).typed() + " destroy`, or use -force to leave them running unmanaged.");
         }
     }
 
@@ -138,12 +135,11 @@ public final class WorkspaceCommand implements Callable<Integer> {
     private void use(Workspace wanted, Workspaces workspaces) {
         String fixed = SkepCommand.of(spec).around().environment().getOrDefault(Workspace.VARIABLE, "");
         if (!fixed.isEmpty()) {
-            throw new UserError(Workspace.VARIABLE + "=" + fixed
-                    + " in the environment decides on the workspace. Unset it to select another.");
+            throw new UserError("The workspace is overridden by the environment variable " + Workspace.VARIABLE + "=" + fixed + ". Unset it to select another workspace.");
         }
         workspaces.register(wanted);
         wanted.select();
-        say("Now in the workspace \"" + wanted.name() + "\".");
+        say("Switched to workspace \"" + wanted.name() + "\".");
     }
 
     private Workspace current() {

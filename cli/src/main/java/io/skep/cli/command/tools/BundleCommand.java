@@ -30,7 +30,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Packs all that a topology's hosts need without a network into one file. Looks at no host. */
+/** Packs everything that a topology's hosts need without network access into one file. Contacts no host. */
 @Command(
         name = "bundle",
         description = {
@@ -79,16 +79,16 @@ public final class BundleCommand implements Callable<Integer> {
         RequiredImages needed = RequiredImages.of(topology.get().resources());
         needed.unknown()
                 .forEach(address ->
-                        say("Warning: which image " + address + " runs is only known to apply; name it with -image."));
+                        say("Warning: The image of " + address + " is known only after apply. Add it with -image."));
         SortedSet<String> all = needed.and(images).names();
         Path file = skep.directory().resolve(out);
         BundleManifest made = new BundleBuilder(file, engine(all.isEmpty()), all).make(LocalPrograms.real(this::say));
-        say("%s, %s: %s and %d %s for %s."
+        say("Wrote %s (%s): %s and %d %s for %s."
                 .formatted(
                         skep.seenFromShell(file),
                         size(file),
                         made.engine()
-                                .map(part -> "the engine of " + part.name())
+                                .map(part -> "the engine from " + part.name())
                                 .orElse("no engine"),
                         made.images().size(),
                         made.images().size() == 1 ? "image" : "images",
@@ -98,7 +98,7 @@ public final class BundleCommand implements Callable<Integer> {
 
     private Engine engine(boolean alone) {
         if (archive != null && packages != null) {
-            throw new UserError("A bundle has one engine: give -archive or -packages.");
+            throw new UserError("-archive and -packages are mutually exclusive, because a bundle contains only one engine.");
         } else if (archive != null) {
             return new Engine.Archive(skep.directory().resolve(archive));
         } else if (packages != null) {
@@ -107,7 +107,7 @@ public final class BundleCommand implements Callable<Integer> {
                     : new Engine.Packages(skep.directory().resolve(packages));
         } else if (alone) {
             throw new UserError(
-                    "There is nothing to pack: no service runs an image. For an engine, give -archive or -packages.");
+                    "There is nothing to bundle: no service uses an image. To bundle an engine, use -archive or -packages.");
         }
         return new Engine.None();
     }
@@ -131,7 +131,7 @@ public final class BundleCommand implements Callable<Integer> {
         try {
             return BundlePart.megabytes(Files.size(file));
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + file, failed);
+            throw new UncheckedIOException("Cannot read " + file, failed);
         }
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
-/** Prints what makes a shell complete skep's words. */
+/** Prints a shell completion script for skep's commands and flags. */
 @Command(
         name = "completion",
         description = {"Print a completion script for bash and zsh.", "Load it with: source <(skep completion)"},

@@ -97,10 +97,6 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private static UserError unknown(String word, String within, Collection<String> known) {
-        return new UserError("There is no \"" + word + "\" in " + within + "."
-                + Suggestions.to(word, known)
-                        .map(near -> " Did you mean \"" + near + "\"?")
-                        .orElse("")
-                + " Valid names: " + String.join(", ", known));
+        return new UserError("\"" + word + "\" is not a block or field in " + within + "." + Suggestions.to(word, known).map(near -> " Did you mean \"" + near + "\"?").orElse("") + " Valid names: " + String.join(", ", known));
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Lays out files of the language, changing only white space. A file with a syntax error stays as it is. */
+/** Formats topology and variable files, changing only white space. A file with a syntax error is left unchanged. */
 @Command(
         name = "fmt",
         description = {"Format *.hcl and *.skepvars files.", "Changes only white space."},
@@ -76,7 +76,7 @@ public final class FmtCommand implements Callable<Integer> {
     public Integer call() {
         if (targets.contains(INPUT)) {
             if (targets.size() > 1) {
-                throw new UserError("- stands for standard input and is given alone.");
+                throw new UserError("\"-\" means standard input and cannot be combined with other files or directories.");
             }
             standardInput();
         } else {
@@ -123,7 +123,7 @@ public final class FmtCommand implements Callable<Integer> {
     private Optional<String> formatted(FormatTargets.Outcome outcome) {
         if (outcome.formatted().isEmpty()) {
             refused = true;
-            // Lines of a file of variables may be secrets.
+            // The lines of a variable file may contain secrets.
             boolean shown = !outcome.source().name().endsWith(FormatTargets.VARIABLES);
             Sources sources = name -> shown ? Optional.of(outcome.source()) : Optional.empty();
             DiagnosticRenderer text = new DiagnosticRenderer(sources, paint().ofDiagnostics(), 78);

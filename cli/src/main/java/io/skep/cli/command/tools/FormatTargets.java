@@ -20,22 +20,25 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds and reads what {@code skep fmt} is to lay out. */
+/** Finds, reads and formats the files that {@code skep fmt} operates on. */
 final class FormatTargets {
     static final String VARIABLES = ".skepvars";
     private static final String TOPOLOGY = ".hcl";
 
     /**
-     * One file read and laid out.
+     * The result of formatting one file.
      *
-     * @param written what the file holds, with its byte order mark
-     * @param formatted empty where it has errors
+     * @param written the file's original content, including any byte order mark
+     * @param formatted the formatted content, or empty if the file has errors
      */
     record Outcome(SourceFile source, String written, Optional<String> formatted, List<Diagnostic> problems) {}
 
     private FormatTargets() {}
 
-    /** The files named and those in the folders named, in the order of their names; without any name those of the folder. */
+    /**
+     * Returns the given files and the files in the given directories, sorted by name. Without targets, returns the
+     * files in the working directory.
+     */
     static SortedSet<Path> below(Path folder, Collection<String> targets, boolean recursive) {
         SortedSet<Path> found = new TreeSet<>();
         Collection<String> wanted = targets.isEmpty() ? List.of("") : targets;
@@ -44,11 +47,11 @@ final class FormatTargets {
             if (Files.isDirectory(path)) {
                 inside(path, recursive, found);
             } else if (!Files.exists(path)) {
-                throw new UserError("There is no file or folder " + path + ".");
+                throw new UserError("No file or directory exists at " + path + ".");
             } else if (isOurs(path)) {
                 found.add(path);
             } else {
-                throw new UserError("Only *.hcl and *.skepvars files are laid out, not " + path + ".");
+                throw new UserError("Cannot format " + path + ": only *.hcl and *.skepvars files are supported.");
             }
         }
         return found;
@@ -68,7 +71,7 @@ final class FormatTargets {
                 }
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the folder " + folder, failed);
+            throw new UncheckedIOException("Cannot read the directory " + folder, failed);
         }
     }
 
@@ -84,7 +87,7 @@ final class FormatTargets {
         }
     }
 
-    /** Lays out the text of a file that has been read already. */
+    /** Formats a file that has already been read. */
     static Outcome format(SourceFile source) {
         return format(source, source.text());
     }
@@ -114,7 +117,7 @@ final class FormatTargets {
         try {
             return UserFiles.decode(content);
         } catch (CharacterCodingException _) {
-            throw new UserError(name + " is no UTF-8 text. It was left as it is.");
+            throw new UserError(name + " is not valid UTF-8 text and was not changed.");
         }
     }
 }

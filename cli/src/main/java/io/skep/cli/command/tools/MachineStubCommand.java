@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * {@code skep machine} in the list of commands. The words behind it are Docker Machine's, which has rules of its own about them, so {@link
- * DockerMachine} is given them before this class is; alone it shows which there are.
+ * Represents {@code skep machine} in the list of commands. Docker Machine parses its arguments by its own rules, so
+ * they are passed to {@link DockerMachine} before this class is reached. When called, it lists the machine commands.
  */
 @Command(
         name = "machine",

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Plays the topology's test files in a simulated world. Looks at no host, and changes neither state nor host. */
+/** Runs the topology's test files against simulated infrastructure. Contacts no host and does not change the state. */
 @Command(
         name = "test",
         description = {

@@ -1,4 +1,4 @@
-/** The commands, one file each: what is typed, told as a story. What they share in words and options is here too. */
+/** Supporting commands, such as fmt, test, explain, bundle and completion. */
 @NullMarked
 package io.skep.cli.command.tools;
 

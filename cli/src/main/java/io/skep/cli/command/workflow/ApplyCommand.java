@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes the cluster what the topology says, or carries out a saved plan. */
+/** Creates or updates the cluster to match the topology, or applies a saved plan. */
 @Command(
         name = "apply",
         description = {
@@ -55,9 +55,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private ExitCode applySaved(CommandSession work, Path typed) throws InterruptedException {
         if (destroy || options.planning().decides()) {
-            throw new UserError("A saved plan is done as it is, so -target, -exclude, -replace, -refresh-only,"
-                    + " -forget-unreachable and -destroy cannot be given with it."
-                    + " Give them to plan instead, or apply without a file.");
+            throw new UserError("-target, -exclude, -replace, -refresh-only, -forget-unreachable and -destroy" + " cannot be used with a saved plan, which is applied as is." + " Pass them to `skep plan` instead, or run `skep apply` without a plan file.");
         }
         Plan plan = work.saved(typed);
         return new ApplyWorkflow(work, options.shown(), approved, !skipsPreflight)

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Takes down everything that skep made in this folder: a plan whose wanted set is empty. */
+/** Destroys everything in the state by applying a plan whose desired state is empty. */
 @Command(
         name = "destroy",
         description = {"Destroy everything in the state.", "Shows a plan and asks for approval."},

@@ -27,7 +27,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** Writes a first topology: an example, or one for existing machines. Connects to no machine and overwrites no file. */
+/**
+ * Writes an initial topology, from an example or for existing machines. Connects to no machine and overwrites no file.
+ */
 @Command(
         name = "init",
         description = {
@@ -106,7 +108,7 @@ public final class InitCommand implements Callable<Integer> {
             return ExitCode.SUCCESS.number();
         }
         if (!out.endsWith(".hcl")) {
-            throw new UserError("A topology is written in *.hcl, not in " + out + ".");
+            throw new UserError("Invalid output file " + out + ": the name must end in .hcl.");
         }
         GeneratedFiles files = new GeneratedFiles(skep.directory());
         files.refuse(out);
@@ -116,14 +118,12 @@ public final class InitCommand implements Callable<Integer> {
         machines.addAll(listed);
         List<String> remarks = new ArrayList<>(inventory.map(Inventory::remarks).orElse(List.of()));
         if (machines.isEmpty() && inventory.isPresent()) {
-            throw new UserError(("The inventory " + ansible + " has no host that is reached over SSH.\n"
-                            + String.join("\n", remarks))
+            throw new UserError(("The inventory " + ansible + " has no host that uses SSH.\n" + String.join("\n", remarks))
                     .strip());
         }
         if (machines.isEmpty()) {
             throw new UserError(
-                    "No machine is named. Run one of: skep init -example quickstart, skep init ssh://user@host,"
-                            + " skep init -vagrant FILE, skep init -ansible INVENTORY");
+                    "No hosts were specified. Run one of: skep init -example quickstart, skep init ssh://user@host," + " skep init -vagrant FILE, skep init -ansible INVENTORY");
         }
         Set<String> group = inventory.map(Inventory::managers).orElse(Set.of());
         List<InventoryHost> chosen = managers(
@@ -146,12 +146,15 @@ public final class InitCommand implements Callable<Integer> {
         int first = managers > 0 ? managers : machines.size() < MANY ? 1 : MANY;
         if (first > machines.size()) {
             throw new UserError(
-                    "There are to be " + first + " managers, and there are " + machines.size() + " machines.");
+                    "Cannot choose " + first + " managers from only " + machines.size() + " hosts.");
         }
         return machines.subList(0, first);
     }
 
-    /** Returns whether this is Terraform's {@code init}, which pipelines run before every plan. */
+    /**
+     * Returns whether no visible argument was given, as in Terraform's {@code init}, which pipelines run before every
+     * plan.
+     */
     private boolean namesNothing() {
         return spec.commandLine().getParseResult().matchedArgs().stream().allMatch(ArgSpec::hidden);
     }
@@ -192,13 +195,13 @@ public final class InitCommand implements Callable<Integer> {
 
     private void tell(List<InventoryHost> machines, int first, List<String> remarks) {
         StringBuilder text = new StringBuilder("Wrote ").append(out);
-        text.append(": ").append(machines.size()).append(machines.size() == 1 ? " host, " : " hosts, ");
-        text.append(first).append(first == 1 ? " of them a manager.\n" : " of them managers.\n");
+        text.append(": ").append(machines.size()).append(machines.size() == 1 ? " host, including " : " hosts, including ");
+        text.append(first).append(first == 1 ? " manager.\n" : " managers.\n");
         remarks.forEach(remark -> text.append("  ").append(remark).append('\n'));
         text.append(
-                "\nEach host key must be known. Where one is not yet, read it, and compare it with the machine's own:\n");
+                "\nskep must know each host's SSH host key. Fetch any missing key, and verify it against the key on the host:\n");
         machines.forEach(each -> text.append("  ").append(each.keyscan()).append('\n'));
-        text.append("\nThen type: ").append(skep.typed()).append(" plan");
+        text.append("\nThen run: ").append(skep.typed()).append(" plan");
         skep.around().out().println(text);
     }
 }

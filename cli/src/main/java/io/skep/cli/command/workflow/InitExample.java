@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code skep init -example}: writes one example, or lists them all. */
+/** Implements {@code skep init -example}: writes one example, or lists them all. */
 record InitExample(SkepCommand skep) {
 
     void run(String name) {
@@ -23,7 +23,7 @@ record InitExample(SkepCommand skep) {
         out.println("Wrote the example \"" + name + "\": " + example.summary() + ".\n");
         result.created().forEach(file -> out.println("  created  " + file));
         result.extended().forEach(file -> out.println("  extended " + file));
-        result.kept().forEach(file -> out.println("  kept     " + file + " (it existed already)"));
+        result.kept().forEach(file -> out.println("  kept     " + file + " (already exists)"));
         out.println("\nNext, run: " + skep.typed() + " " + example.firstCommand());
     }
 
@@ -32,7 +32,7 @@ record InitExample(SkepCommand skep) {
         String suggestion = Suggestions.to(name, names)
                 .map(closest -> " Did you mean \"" + closest + "\"?")
                 .orElse("");
-        return new UserError("There is no example \"" + name + "\"." + suggestion + "\n\n" + catalog());
+        return new UserError("Example \"" + name + "\" does not exist." + suggestion + "\n\n" + catalog());
     }
 
     private static String catalog() {

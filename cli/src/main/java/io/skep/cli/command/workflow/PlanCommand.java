@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows what apply would do. Changes nothing. */
+/** Shows the changes that apply would make, without making any. */
 @Command(
         name = "plan",
         description = "Show the changes that apply would make.",
@@ -72,10 +72,8 @@ public final class PlanCommand implements Callable<Integer> {
     private String advice(Plan plan, Optional<Path> file) {
         String apply = options.skep().typed() + (destroy && file.isEmpty() ? " destroy" : " apply");
         Set<String> open = plan.variables().keySet();
-        return file.map(path -> "\nThe plan is saved. To do exactly this, type:\n  " + apply
-                        + options.planning().typedVariables(open) + " "
-                        + io.skep.plans.remote.Command.quoted(List.of(path.toString())))
+        return file.map(path -> "\nSaved the plan. To perform exactly these actions, run:\n  " + apply + options.planning().typedVariables(open) + " " + io.skep.plans.remote.Command.quoted(List.of(path.toString())))
                 .orElseGet(() ->
-                        "\nTo do this, type:\n  " + apply + options.planning().typedAgain(open));
+                        "\nTo perform these actions, run:\n  " + apply + options.planning().typedAgain(open));
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Checks the topology and its test files without looking at anything: not at the state, not at a host. */
+/** Checks the topology and its test files, without reading the state or contacting any host. */
 @Command(
         name = "validate",
         description = {"Check the topology and its tests for errors.", "Reads neither the state nor any host."},
@@ -82,7 +82,10 @@ public final class ValidateCommand implements Callable<Integer> {
 
     private record Checked(LoadedTopology project, List<Diagnostic> problems) {}
 
-    /** Variables without a value count as unknown, as in Terraform. Where that is not enough, as for a count, they are reported as missing. */
+    /**
+     * Loads and checks the topology. Unset variables are treated as unknown, as in Terraform. If a known value is
+     * required, as for a count, they are reported as missing.
+     */
     private Checked check(Components rooms) {
         List<VariableInput> given = new ArrayList<>(variables.given(skep.directory()));
         LoadedTopology project = LoadedTopology.read(skep, rooms, List.copyOf(given));
