@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Something of a live swarm as a topology would ask for it.
+ * An existing swarm object, expressed as the topology block that would declare it.
  *
- * @param address what the topology calls it
- * @param schema of its block
- * @param body what is to be written: what differs from the defaults
- * @param id by which an import takes it up
- * @param unsaid what of it the topology cannot say, one sentence each; it stays as it is
+ * @param address the resource's address in the topology
+ * @param schema the schema of its block
+ * @param body the attributes to write, which are those that differ from the defaults
+ * @param id the ID that identifies the object in an import
+ * @param unsaid one sentence for each setting that a topology cannot express; those settings are left unchanged
  */
 public record AdoptedResource(Address address, Schema schema, Entries body, String id, List<String> unsaid) {
     public AdoptedResource {
         unsaid = List.copyOf(unsaid);
     }
 
-    /** The same with more that cannot be said. */
+    /** Returns a copy with additional unsupported settings. */
     public AdoptedResource with(List<String> more) {
         List<String> all = new ArrayList<>(unsaid);
         all.addAll(more);

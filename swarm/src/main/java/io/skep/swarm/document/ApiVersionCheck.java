@@ -14,24 +14,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Refuses what a spec says and an engine is too old to know: it would leave it out without a word. An attribute's
- * {@link Attribute#since} is a version of the Engine API here.
+ * Rejects a spec that uses attributes an engine is too old to support, because the engine would silently ignore them.
+ * Here, {@link Attribute#since} is an Engine API version.
  */
 public final class ApiVersionCheck {
 
     private ApiVersionCheck() {}
 
-    /** Fails with a {@link UserError} where a spec says what this engine does not know yet; asked before it is sent. */
+    /**
+     * Checks a spec before it is sent to the engine.
+     *
+     * @throws UserError if the spec uses an attribute that the engine does not support
+     */
     public static void check(EngineReader engine, Address address, Schema schema, Entries spec)
             throws RemoteException, InterruptedException {
         List<String> unknown = unknownTo(engine.version(), schema, spec);
         if (!unknown.isEmpty()) {
-            throw new UserError(address + ": " + String.join("; ", unknown) + " (" + engine.host()
-                    + "). Set a newer engine version, or take it out");
+            throw new UserError(address + ": " + String.join("; ", unknown) + " (" + engine.host() + "). Set a newer engine version, or remove the attribute");
         }
     }
 
-    /** What a spec says that an engine of this version does not know yet, as sentences. */
+    /** Returns one message for each attribute in the spec that the given API version does not support. */
     static List<String> unknownTo(ApiVersion version, Schema schema, Entries spec) {
         List<String> unknown = new ArrayList<>();
         collect(version, schema, spec, "", unknown);
@@ -45,8 +48,7 @@ public final class ApiVersionCheck {
             attribute
                     .since()
                     .filter(since -> said && ApiVersion.parse(since).compareTo(version) > 0)
-                    .ifPresent(since -> unknown.add(path + attribute.name() + " needs an engine that speaks API "
-                            + since + "; this one speaks " + version));
+                    .ifPresent(since -> unknown.add(path + attribute.name() + " requires Engine API " + since + ", but this engine supports only " + version));
         }
         for (Nested block : schema.blocks()) {
             String inner = path + block.name() + ".";

@@ -16,12 +16,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A named block whose resource lives in the swarm: its spec is its body, made whole by {@code settle}.
+ * A named block that declares a resource in the swarm. The resource's spec is the block's body after {@code normalize}
+ * is applied.
  *
  * @param type the resource type
- * @param references what a body refers to by attributes that hold names
- * @param check tells an item's problems what is wrong with it beyond its schema
- * @param settle fills in what the schema cannot
+ * @param references returns the resources that a body refers to by name
+ * @param check reports errors that the schema cannot detect to the block's diagnostics
+ * @param settle fills in the defaults that the schema cannot express
  */
 public record ClusterBlock(
         ResourceType type,
@@ -30,7 +31,7 @@ public record ClusterBlock(
         UnaryOperator<Entries> settle)
         implements BlockType {
 
-    /** A block of which its schema says everything. */
+    /** Creates a block type that is fully described by its schema. */
     public ClusterBlock(ResourceType type) {
         this(type, _ -> List.of(), _ -> {}, UnaryOperator.identity());
     }

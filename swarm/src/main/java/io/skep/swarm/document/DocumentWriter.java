@@ -8,7 +8,7 @@ import java.util.Map;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes attributes of a spec into a document; an attribute that is absent leaves the document as it is. */
+/** Copies attributes of a spec into an Engine API document. An absent attribute leaves the document unchanged. */
 public final class DocumentWriter {
 
     private final Entries spec;
@@ -19,19 +19,19 @@ public final class DocumentWriter {
         this.document = document;
     }
 
-    /** A string. */
+    /** Writes a string attribute. */
     public DocumentWriter text(String name, String field) {
         Values.textOf(spec, name).ifPresent(text -> document.put(field, text));
         return this;
     }
 
-    /** A whole number. */
+    /** Writes an integer attribute. */
     public DocumentWriter number(String name, String field) {
         Values.longOf(spec, name).ifPresent(number -> document.put(field, number));
         return this;
     }
 
-    /** A truth value; false removes the field, as the engine leaves it out. */
+    /** Writes a boolean attribute. False removes the field, because the engine omits false values. */
     public DocumentWriter bool(String name, String field) {
         Values.boolOf(spec, name).ifPresent(truth -> {
             if (truth) {
@@ -43,13 +43,13 @@ public final class DocumentWriter {
         return this;
     }
 
-    /** A duration, as nanoseconds. */
+    /** Writes a duration attribute as nanoseconds. */
     public DocumentWriter nanos(String name, String field) {
         Durations.nanos(spec, name).ifPresent(nanos -> document.put(field, nanos));
         return this;
     }
 
-    /** A list of strings. */
+    /** Writes an attribute that is a list of strings. */
     public DocumentWriter texts(String name, String field) {
         if (spec.entries().containsKey(name)) {
             list(document, field, Values.textsOf(spec, name));
@@ -57,7 +57,7 @@ public final class DocumentWriter {
         return this;
     }
 
-    /** A map of strings. */
+    /** Writes an attribute that is a map of strings. */
     public DocumentWriter map(String name, String field) {
         if (spec.entries().containsKey(name)) {
             map(document, field, Values.textMapOf(spec, name));
@@ -65,7 +65,7 @@ public final class DocumentWriter {
         return this;
     }
 
-    /** Sets a list of strings, or removes the field where it is empty, as the engine does. */
+    /** Sets a field to a list of strings. An empty list removes the field, because the engine omits empty lists. */
     public static void list(ObjectNode document, String field, List<String> texts) {
         if (texts.isEmpty()) {
             document.remove(field);
@@ -76,7 +76,7 @@ public final class DocumentWriter {
         document.set(field, list);
     }
 
-    /** Sets a map of strings, or removes the field where it is empty, as the engine does. */
+    /** Sets a field to a map of strings. An empty map removes the field, because the engine omits empty maps. */
     public static void map(ObjectNode document, String field, Map<String, String> texts) {
         if (texts.isEmpty()) {
             document.remove(field);
@@ -87,7 +87,7 @@ public final class DocumentWriter {
         document.set(field, map);
     }
 
-    /** The object under a field, made where there is none. */
+    /** Returns the object in a field, creating it if necessary. */
     public static ObjectNode inner(ObjectNode document, String field) {
         if (document.get(field) instanceof ObjectNode present) {
             return present;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as the topology writes them ({@code 1m30s}) and as the engine keeps them (nanoseconds). */
+/** Converts durations between the topology's format ({@code 1m30s}) and the engine's (nanoseconds). */
 public final class Durations {
 
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
@@ -19,7 +19,11 @@ public final class Durations {
 
     private Durations() {}
 
-    /** The duration a text means; fails with IllegalArgumentException on what is none. */
+    /**
+     * Parses a duration such as {@code 1m30s}.
+     *
+     * @throws IllegalArgumentException if the text is not a duration
+     */
     public static Duration parse(String text) {
         Matcher matcher = PART.matcher(text);
         long nanos = 0;
@@ -30,23 +34,26 @@ public final class Durations {
             end = matcher.end();
         }
         if (end == 0 || end != text.length()) {
-            throw new IllegalArgumentException("\"" + text + "\" is not a duration; one looks like 10s or 1m30s");
+            throw new IllegalArgumentException("\"" + text + "\" is not a valid duration. Use a value such as 10s or 1m30s");
         }
         return Duration.ofNanos(nanos);
     }
 
-    /** The nanoseconds under a key. */
+    /** Returns the duration under a key in nanoseconds, or empty if the key is absent. */
     public static Optional<Long> nanos(Entries entries, String key) {
         return Values.textOf(entries, key).map(text -> parse(text).toNanos());
     }
 
-    /** The value of so many nanoseconds: spelled as {@code like} has it under the key where that means the same. */
+    /**
+     * Converts an observed duration to a value. If {@code reference} has an equal duration under the key, its spelling
+     * is kept.
+     */
     public static Value seen(long nanos, Entries like, String key) {
         Optional<Long> same = nanos(like, key).filter(wanted -> wanted == nanos);
         return same.isPresent() ? like.get(key) : Values.text(text(nanos));
     }
 
-    /** The shortest spelling in whole units. */
+    /** Formats a duration in its shortest form that uses only whole units. */
     public static String text(long nanos) {
         if (nanos == 0) {
             return "0s";

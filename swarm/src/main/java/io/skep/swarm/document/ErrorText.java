@@ -1,11 +1,11 @@
 package io.skep.swarm.document;
 
-/** What an exception says, for people. */
+/** Extracts a user-facing message from an exception. */
 public final class ErrorText {
 
     private ErrorText() {}
 
-    /** The message, or the exception's kind where it has none. */
+    /** Returns the exception's message, or its simple class name if it has no message. */
     public static String of(Throwable error) {
         String message = error.getMessage();
         return message == null ? error.getClass().getSimpleName() : message;

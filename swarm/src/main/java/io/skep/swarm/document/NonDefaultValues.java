@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is worth writing of something seen: what a schema knows, without that which holds anyway. Pure.
+ * Reduces observed state to what is worth writing in a topology: the schema's attributes that differ from their
+ * defaults. Has no side effects.
  *
- * @param usual what engines choose for attributes that have no default of their own, by path: {@code restart.delay}
+ * @param usual the values that engines choose for attributes without a schema default, keyed by a path such as {@code
+ *     restart.delay}
  */
 public record NonDefaultValues(Map<String, Value> usual) {
 
@@ -21,7 +23,7 @@ public record NonDefaultValues(Map<String, Value> usual) {
         usual = Map.copyOf(usual);
     }
 
-    /** The attributes and blocks to write. */
+    /** Returns the required attributes, and the attributes and blocks that differ from their defaults. */
     public Entries of(Schema schema, Entries seen) {
         return of("", schema, seen);
     }
@@ -55,7 +57,7 @@ public record NonDefaultValues(Map<String, Value> usual) {
         if (empty || value.equals(attribute.otherwise()) || value.equals(usual.get(path))) {
             return false;
         }
-        // Where nothing is the default, engines say it as zero.
+        // Engines report an unset attribute that has no default as its zero value.
         return !(attribute.otherwise() instanceof Value.Nothing && zero(value));
     }
 
@@ -63,7 +65,7 @@ public record NonDefaultValues(Map<String, Value> usual) {
         return value.equals(Values.bool(false)) || value.equals(Values.text("0s")) || value.equals(Values.number(0));
     }
 
-    /** A body as it is read back, with the defaults of its schema. */
+    /** Returns the body with the schema's defaults filled in, as it would be after parsing. */
     public static Entries filled(Schema schema, Entries body) {
         Entries filled = body;
         for (Attribute attribute : schema.attributes()) {

@@ -2,24 +2,24 @@ package io.skep.swarm.document;
 
 import io.skep.plans.resource.Address;
 
-/** What a resource is called outside the topology. */
+/** Converts between resource addresses and the names used in Docker and in messages. */
 public final class ObjectNames {
 
     private ObjectNames() {}
 
-    /** The name an engine knows it by: {@code web}, {@code web-a} for an instance. */
+    /** Returns the resource's name in Docker, such as {@code web}, or {@code web-a} for an instance. */
     public static String docker(Address address) {
         return address.plainName().replaceAll("[^\\w.-]", "");
     }
 
-    /** The name in sentences for people: its address without the kind. */
+    /** Returns the name to use in messages, which is the address without its kind. */
     public static String shown(Address address) {
         return (address.module().isEmpty() ? "" : address.module() + ".")
                 + address.name()
                 + address.key().map(key -> "[" + key + "]").orElse("");
     }
 
-    /** The address of a resource referred to by the text a reference keeps: {@code web} or {@code web["a"]}. */
+    /** Resolves the stored text of a reference, such as {@code web} or {@code web["a"]}, to an address. */
     public static Address referred(String kind, String text) {
         boolean whole = text.startsWith(kind + ".") || text.startsWith("module.");
         return Address.parse(whole ? text : kind + "." + text);

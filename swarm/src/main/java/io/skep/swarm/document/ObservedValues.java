@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** Collects the values seen in a document under the names the spec uses. Used by one thread. */
+/** Collects values read from an Engine API document under the attribute names of the spec. Not thread-safe. */
 public final class ObservedValues {
 
     private final TreeMap<String, Value> values = new TreeMap<>();
 
-    /** A value as it is; nothing where it is absent. */
+    /** Adds a value unless it is absent. */
     public ObservedValues put(String name, Value value) {
         if (!(value instanceof Value.Nothing)) {
             values.put(name, value);
@@ -23,7 +23,7 @@ public final class ObservedValues {
         return this;
     }
 
-    /** A string, where there is one. */
+    /** Adds a string if the node holds a non-empty one. */
     public ObservedValues text(String name, JsonNode node) {
         if (node.isString() && !node.asString().isEmpty()) {
             values.put(name, new Text(node.asString()));
@@ -31,7 +31,7 @@ public final class ObservedValues {
         return this;
     }
 
-    /** A whole number, where there is one. */
+    /** Adds an integer if the node holds a number. */
     public ObservedValues number(String name, JsonNode node) {
         if (node.isNumber()) {
             values.put(name, Values.number(node.asLong()));
@@ -39,13 +39,15 @@ public final class ObservedValues {
         return this;
     }
 
-    /** A truth value; what is absent is false. */
+    /** Adds a boolean. A missing node counts as false. */
     public ObservedValues bool(String name, JsonNode node) {
         values.put(name, Values.bool(node.asBoolean(false)));
         return this;
     }
 
-    /** Nanoseconds, where there are any, spelled like the spec. */
+    /**
+     * Adds a duration if the node holds nanoseconds. An equal duration in {@code reference} determines the spelling.
+     */
     public ObservedValues nanos(String name, JsonNode node, Entries like) {
         if (node.isNumber()) {
             values.put(name, Durations.seen(node.asLong(), like, name));
@@ -53,19 +55,19 @@ public final class ObservedValues {
         return this;
     }
 
-    /** A list of strings; what is absent is empty. */
+    /** Adds a list of strings. A missing node counts as an empty list. */
     public ObservedValues texts(String name, JsonNode node) {
         values.put(name, Values.texts(texts(node)));
         return this;
     }
 
-    /** A map of strings; what is absent is empty. */
+    /** Adds a map of strings. A missing node counts as an empty map. */
     public ObservedValues map(String name, JsonNode node) {
         values.put(name, entries(node));
         return this;
     }
 
-    /** A nested block, where anything was seen in it. */
+    /** Adds a nested block unless it is empty. */
     public ObservedValues block(String name, ObservedValues inner) {
         if (!inner.values.isEmpty()) {
             values.put(name, inner.entries());
@@ -73,18 +75,18 @@ public final class ObservedValues {
         return this;
     }
 
-    /** A repeated block. */
+    /** Adds a repeated block. */
     public ObservedValues blocks(String name, List<Entries> inner) {
         values.put(name, new Items(List.copyOf(inner)));
         return this;
     }
 
-    /** All that was seen. */
+    /** Returns the collected values. */
     public Entries entries() {
         return new Entries(values);
     }
 
-    /** The strings of a list. */
+    /** Returns the strings in a JSON array. */
     public static List<String> texts(JsonNode node) {
         List<String> texts = new ArrayList<>();
         node.forEach(item -> texts.add(item.asString("")));

@@ -19,25 +19,31 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The labels that mark what skep made, beside those the user asked for and those others keep. */
+/**
+ * Reads and writes the labels that identify the objects skep manages. They coexist with labels from the topology and
+ * from other tools.
+ */
 public final class OwnerLabels {
 
-    /** The output that says that something was there before skep. */
+    /** The name of the output that records that an object was imported rather than created by skep. */
     public static final String TAKEN_UP = "imported";
 
-    /** With a node's id behind it: how many tasks a service has too many, since that node is being drained. */
+    /**
+     * A label prefix that is followed by a node ID. The value is the number of extra tasks a service runs while that
+     * node is drained.
+     */
     public static final String SURGE = "io.skep.surge.";
 
     private static final String PREFIX = "io.skep.";
 
     private OwnerLabels() {}
 
-    /** Writes the marks and the wanted labels into a map of labels; labels of others stay. */
+    /** Writes the ownership labels and the desired labels into a label map. Labels set by other tools are kept. */
     public static void write(ObjectNode labels, Ownership ownership, Address address, Entries wanted) {
         labels.put(TOPOLOGY_LABEL, ownership.topology());
         labels.put(LINEAGE_LABEL, ownership.lineage());
         labels.put(ADDRESS_LABEL, address.toString());
-        // Who writes these also writes how many tasks there are to be.
+        // The caller also writes the desired replica count, which makes the surge labels obsolete.
         labels.remove(labels.propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(label -> label.startsWith(SURGE))
@@ -45,12 +51,12 @@ public final class OwnerLabels {
         Values.textMapOf(wanted, "labels").forEach(labels::put);
     }
 
-    /** Removes the labels that were ours and are no longer wanted. */
+    /** Removes the labels that were deleted from the topology. */
     public static void drop(ObjectNode labels, Entries dropped) {
         Values.textsOf(dropped, "labels").forEach(labels::remove);
     }
 
-    /** Labels of which a difference says that they are to go, as {@link #drop} takes them. */
+    /** Returns the labels that the differences delete, in the form that {@link #drop} accepts. */
     public static Entries dropped(List<Difference> differences) {
         List<String> keys = differences.stream()
                 .filter(each -> each.after() instanceof Value.Nothing)
@@ -63,12 +69,12 @@ public final class OwnerLabels {
         return keys.isEmpty() ? Entries.NONE : Entries.NONE.with("labels", Values.texts(keys));
     }
 
-    /** The address in the marks; empty where there are none. */
+    /** Returns the resource address in the ownership labels, or an empty string if there is none. */
     public static String address(JsonNode labels) {
         return labels.path(ADDRESS_LABEL).asString("");
     }
 
-    /** Why an object with these labels is not ours; empty where it is. */
+    /** Returns the reason why an object with these labels is not managed by this state, or empty if it is managed. */
     public static Optional<String> foreign(JsonNode labels, Ownership ownership) {
         String lineage = labels.path(LINEAGE_LABEL).asString("");
         if (lineage.equals(ownership.lineage())) {
@@ -76,22 +82,22 @@ public final class OwnerLabels {
         }
         return Optional.of(
                 lineage.isEmpty()
-                        ? "skep did not make it"
-                        : "it belongs to the topology \""
-                                + labels.path(TOPOLOGY_LABEL).asString("?") + "\" of another state");
+                        ? "it was not created by skep"
+                        : "it belongs to topology \"" + labels.path(TOPOLOGY_LABEL).asString("?") + "\" in a different state");
     }
 
-    /** Whether these labels bear no marks of any topology. */
+    /** Returns whether the labels contain no ownership labels of any topology. */
     public static boolean unmarked(JsonNode labels) {
         return labels.path(LINEAGE_LABEL).asString("").isEmpty();
     }
 
     /**
-     * The same where something may have been taken up: it bears no marks then, and is ours by what is recorded of it.
+     * Returns the reason why an object that may have been imported is not managed by this state, or empty if it is
+     * managed. An imported object has no ownership labels, so its ID is compared with the state.
      *
-     * @param recorded the outputs in the state
-     * @param key the output that holds the id
-     * @param id what the object is called by the engine
+     * @param recorded the resource's outputs in the state
+     * @param key the name of the output that holds the ID
+     * @param id the object's ID in the engine
      */
     public static Optional<String> foreign(
             JsonNode labels, Ownership ownership, Entries recorded, String key, String id) {
@@ -101,10 +107,11 @@ public final class OwnerLabels {
     }
 
     /**
-     * Whether an object of which the address is not known is ours: by its marks, or because it is recorded as taken up.
+     * Returns whether an object with an unknown address is managed by this state, either by its ownership labels or
+     * because it was imported.
      *
-     * @param key the output that holds the id
-     * @param id what the object is called by the engine
+     * @param key the name of the output that holds the ID
+     * @param id the object's ID in the engine
      */
     public static boolean ours(JsonNode labels, ReadContext window, String kind, String key, String id) {
         return foreign(labels, window.ownership()).isEmpty()
@@ -113,14 +120,15 @@ public final class OwnerLabels {
                                 .isEmpty());
     }
 
-    /** Outputs of something seen, with what the state keeps of its having been taken up. */
+    /** Returns the observed outputs with the {@code imported} flag carried over from the state. */
     public static Entries kept(Entries recorded, Entries outputs) {
         return outputs.with(TAKEN_UP, recorded.get(TAKEN_UP));
     }
 
     /**
-     * What an object with these labels is in our marks; empty where it bears none, or those of another kind or topology. Nothing is claimed
-     * to have been asked for of it, since its labels may be others'.
+     * Returns the resource that the ownership labels identify. The result is empty if there are no such labels, or if
+     * they name another kind or topology. The resource's spec is empty, because the object's other labels may have been
+     * set by other tools.
      */
     public static Optional<OwnedResource> owned(JsonNode labels, Ownership asked, String kind, Entries outputs) {
         Ownership owner = new Ownership(
@@ -138,7 +146,7 @@ public final class OwnerLabels {
         }
     }
 
-    /** The labels other than the marks, as a value that compares with the spec. */
+    /** Returns all labels except skep's own, as a value that can be compared with the spec. */
     public static Entries seen(JsonNode labels) {
         TreeMap<String, Value> seen = new TreeMap<>();
         labels.properties().forEach(label -> {

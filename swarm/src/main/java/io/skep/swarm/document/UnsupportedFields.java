@@ -12,37 +12,40 @@ import java.util.Set;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** What of a document a topology cannot say; pure. */
+/** Finds the settings in an Engine API document that a topology cannot express. Has no side effects. */
 public final class UnsupportedFields {
 
     private UnsupportedFields() {}
 
     /**
-     * The fields of a document that are not in the one that would be written from what was read of it, where they say anything.
+     * Returns one message for each non-empty field that is lost when a document is read and written back.
      *
-     * @param there what the engine tells
-     * @param written what skep would write
-     * @param ignored places of which the engine itself is the author, as {@code /TaskTemplate/Runtime}
+     * @param there the document that the engine returned
+     * @param written the document that skep would write
+     * @param ignored pointers to fields that the engine sets itself, such as {@code /TaskTemplate/Runtime}
      */
     public static List<String> fields(JsonNode there, JsonNode written, Set<String> ignored) {
         Set<String> unsaid = places(there);
         unsaid.removeAll(places(written));
         unsaid.removeAll(ignored);
         return unsaid.stream()
-                .map(place -> "the field " + place.substring(1) + " has no word in the language; it stays as it is")
+                .map(place -> "the field " + place.substring(1) + " cannot be expressed in a topology and is left unchanged")
                 .toList();
     }
 
-    /** What a plan would change, were this asked for: where the defaults of the language are others than what is there. */
+    /**
+     * Returns one message for each change that a plan for this spec would make, because a topology default differs from
+     * the observed value.
+     */
     public static List<String> differences(Schema schema, Entries wanted, Entries seen) {
         List<String> told = new ArrayList<>();
         for (Difference each : new Differ(new SecretDigest("")).differences(schema, wanted, Entries.NONE, seen)) {
-            told.add(each.path() + " is not as the language can say it; the next plan tells the difference");
+            told.add(each.path() + " cannot be expressed exactly in a topology; the next plan will show the difference");
         }
         return told;
     }
 
-    /** Pointers to all that says anything; the elements of a list count as one. */
+    /** Returns JSON pointers to all non-empty fields. The elements of an array share the array's pointer. */
     private static Set<String> places(JsonNode document) {
         Set<String> places = new TreeSet<>();
         collect("", document, places);

@@ -1,4 +1,7 @@
-/** Small spellings that every document of the swarm shares: names, labels of ours, durations, trees. */
+/**
+ * Shared code for reading and writing Engine API documents: object names, ownership labels, durations, defaults and API
+ * version checks.
+ */
 @NullMarked
 package io.skep.swarm.document;
 

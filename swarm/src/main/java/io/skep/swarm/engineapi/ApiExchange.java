@@ -12,7 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** One request and its answer over a stream of its own, given up after a time. Safe for use by several threads. */
+/** Sends each Engine API request over its own stream and enforces a timeout. Thread-safe. */
 final class ApiExchange {
 
     private static final String SOCKET = "/var/run/docker.sock";
@@ -25,12 +25,12 @@ final class ApiExchange {
         this.looking = looking;
     }
 
-    /** What is done with an answer while its stream is open. */
+    /** Processes a response while its stream is open. */
     interface Reading<T> {
         T read(HttpHead head, InputStream body) throws IOException, RemoteException;
     }
 
-    /** Sends the request and reads the answer; an interrupted or late exchange closes the stream. */
+    /** Sends a request and reads the response. An interrupt or a timeout closes the stream. */
     <T> T send(ApiRequest request, Duration limit, Reading<T> reading) throws RemoteException, InterruptedException {
         try (RemoteStream stream = looking.dial(SOCKET)) {
             if (stream.neverWaits()) {
@@ -45,7 +45,7 @@ final class ApiExchange {
             }
         } catch (TimeoutException late) {
             throw new RemoteException(
-                    host + ": the engine did not answer " + request + " within " + limit.toSeconds() + " s",
+                    host + ": the engine did not respond to " + request + " within " + limit.toSeconds() + " s",
                     true,
                     late);
         } catch (ExecutionException failed) {
@@ -60,7 +60,7 @@ final class ApiExchange {
             case RemoteException known -> known;
             case IOException broken ->
                 new RemoteException(
-                        host + ": talking to the engine failed at " + request + ": " + broken.getMessage(),
+                        host + ": Engine API request " + request + " failed: " + broken.getMessage(),
                         true,
                         broken);
             case RuntimeException bug -> throw bug;

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A path of the API with its query, without the version: {@code /services/redis/update?version=12}. */
+/**
+ * An Engine API path with its query string but without the version prefix, such as {@code
+ * /services/redis/update?version=12}.
+ */
 public record ApiPath(String path) {
 
-    /** A path whose parts after the first are escaped: {@code Route.to("/services", name)}. */
+    /** Creates a path from a literal prefix and URL-encoded segments, as in {@code ApiPath.to("/services", name)}. */
     public static ApiPath to(String start, String... parts) {
         StringBuilder path = new StringBuilder(start);
         for (String part : parts) {
@@ -18,12 +21,12 @@ public record ApiPath(String path) {
         return new ApiPath(path.toString());
     }
 
-    /** This with one more query parameter. */
+    /** Returns a copy with an additional query parameter. */
     public ApiPath with(String name, String value) {
         return new ApiPath(path + (path.contains("?") ? "&" : "?") + escaped(name) + "=" + escaped(value));
     }
 
-    /** This with the {@code filters} parameter, a JSON map of lists. */
+    /** Returns a copy with the {@code filters} parameter, which is a JSON map of lists. */
     public ApiPath filtered(Map<String, List<String>> filters) {
         ObjectNode document = EngineJson.object();
         filters.forEach((name, values) -> values.forEach(document.withArray(name)::add));

@@ -3,14 +3,15 @@ package io.skep.swarm.engineapi;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An HTTP/1.1 request as bytes. One request a connection: the socket is a channel of a connection that stays open anyway.
+ * An HTTP/1.1 request to the Engine API. Each request uses a new connection, which is cheap because it is only a
+ * channel on the open connection to the host.
  *
- * @param body empty for none; never shown, as it may hold a token
- * @param auth what a registry is to be told; never shown either
+ * @param body the request body, or an empty string; never printed, because it may contain a token
+ * @param auth the registry credentials; never printed
  */
 record ApiRequest(String method, String target, String body, RegistryAuth auth) {
 
-    /** One that has nothing to do with a registry. */
+    /** Creates a request without registry credentials. */
     ApiRequest(String method, String target, String body) {
         this(method, target, body, RegistryAuth.NONE);
     }

@@ -4,20 +4,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A version of the Engine API, such as 1.41. Negotiated for each host from the {@code Api-Version} header of {@code /_ping}, as the
- * engines of one swarm may be years apart.
+ * An Engine API version, such as 1.41. It is negotiated per host from the {@code Api-Version} header of {@code /_ping},
+ * because the engines in one swarm may be years apart.
  */
 public record ApiVersion(int major, int minor) implements Comparable<ApiVersion> {
 
-    /** The newest version whose documents this room was written against. */
+    /** The newest API version that this module was written against. */
     public static final ApiVersion NEWEST = new ApiVersion(1, 51);
 
-    /** The oldest version that has what this room asks for. */
+    /** The oldest API version that has the features this module needs. */
     public static final ApiVersion OLDEST = new ApiVersion(1, 40);
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
-    /** Reads {@code 1.41}; fails with IllegalArgumentException on anything else. */
+    /**
+     * Parses a version such as {@code 1.41}.
+     *
+     * @throws IllegalArgumentException if the text is not a version
+     */
     public static ApiVersion parse(String text) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
@@ -26,7 +30,7 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
         return new ApiVersion(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }
 
-    /** The newest version that both this one's engine and we speak. */
+    /** Returns the newest version that both skep and an engine with this version support. */
     public ApiVersion spokenByBoth() {
         return compareTo(NEWEST) < 0 ? this : NEWEST;
     }

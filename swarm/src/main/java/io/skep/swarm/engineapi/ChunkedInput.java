@@ -6,7 +6,10 @@ import java.io.InputStream;
 import java.net.ProtocolException;
 import java.util.regex.Pattern;
 
-/** A body in chunks (RFC 9112, section 7.1); trailers are skipped. Gives what has arrived at once. Used by one thread. */
+/**
+ * Decodes a chunked HTTP body (RFC 9112, section 7.1) and skips its trailers. A read returns available bytes without
+ * waiting for more. Not thread-safe.
+ */
 final class ChunkedInput extends InputStream {
 
     private static final int LINE = 1024;
@@ -37,7 +40,7 @@ final class ChunkedInput extends InputStream {
         }
         int count = in.read(into, offset, (int) Math.min(length, left));
         if (count < 0) {
-            throw new EOFException("the engine closed the connection in the middle of its answer");
+            throw new EOFException("the engine closed the connection before the response was complete");
         }
         left -= count;
         return count;
@@ -45,18 +48,18 @@ final class ChunkedInput extends InputStream {
 
     private void next() throws IOException {
         if (begun && !HttpHead.line(in, LINE).isEmpty()) {
-            throw new ProtocolException("a chunk that does not end where it should");
+            throw new ProtocolException("a chunk of the response is longer than its declared size");
         }
         begun = true;
         String size = HttpHead.line(in, LINE).split(";", 2)[0].strip();
         if (!SIZE.matcher(size).matches()) {
-            throw new ProtocolException("a chunk without a size");
+            throw new ProtocolException("a chunk of the response has no valid size");
         }
         left = Long.parseLong(size, 16);
         if (left == 0) {
             ended = true;
             while (!HttpHead.line(in, LINE).isEmpty()) {
-                // Trailers say nothing that the engine's documents do not.
+                // Trailers add nothing to the engine's response documents.
             }
         }
     }

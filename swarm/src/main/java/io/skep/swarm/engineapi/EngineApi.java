@@ -11,39 +11,39 @@ import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The engine of one host, which one may change: what steps get. Safe for use by several threads at once. */
+/** A read-write Engine API client for one host, for use by apply steps. Thread-safe. */
 public final class EngineApi extends EngineReader {
 
     private static final Duration USUAL = Duration.ofSeconds(90);
     private static final Duration PULL = Duration.ofMinutes(10);
     private static final int TRIES = 6;
 
-    /** The engine of the host that people call {@code host}. */
+    /** Creates a client. The name {@code host} is used in messages. */
     public EngineApi(String host, Connection connection) {
         super(host, connection);
     }
 
-    /** The same engine as one that was looked at, to change it. */
+    /** Creates a client for the same engine as an existing reader, reusing its negotiated API version. */
     public EngineApi(String host, Connection connection, EngineReader known) {
         super(host, connection, known);
     }
 
-    /** Sends a document and gives the answer, a missing node where there is none. */
+    /** Posts a document and returns the response, or a missing node if the response is empty. */
     public JsonNode post(ApiPath route, JsonNode body) throws RemoteException, InterruptedException {
         return call("POST", route, EngineJson.write(body), USUAL);
     }
 
-    /** The same, and tells the swarm what its nodes are to tell a registry. */
+    /** Posts a document with the registry credentials that the swarm passes to its nodes, and returns the response. */
     public JsonNode post(ApiPath route, JsonNode body, RegistryAuth auth) throws RemoteException, InterruptedException {
         return call("POST", route, EngineJson.write(body), auth, USUAL);
     }
 
-    /** Sends a request without a document. */
+    /** Sends a POST request without a body. */
     public JsonNode post(ApiPath route) throws RemoteException, InterruptedException {
         return call("POST", route, "", USUAL);
     }
 
-    /** Has the engine pull an image, and fails where the engine says in the middle of it that it cannot. */
+    /** Pulls an image. Fails if the engine reports an error in the progress stream. */
     public void pull(String image, RegistryAuth auth) throws RemoteException, InterruptedException {
         ApiPath route = ApiPath.to("/images/create").with("fromImage", image);
         List<String> errors = new ArrayList<>();
@@ -59,18 +59,18 @@ public final class EngineApi extends EngineReader {
         }
     }
 
-    /** Sends a document and reads what is printed then, as {@link #hear}: what a command in a container prints. */
+    /** Posts a document and streams the output like {@link #hear}. Used for the output of a command in a container. */
     public void post(ApiPath route, JsonNode body, Duration limit, MultiplexedStream.Hearing hearing)
             throws RemoteException, InterruptedException {
         hear(new ApiRequest("POST", versioned(route), EngineJson.write(body)), false, limit, hearing);
     }
 
-    /** Puts a document in the place of what is at a route. */
+    /** Replaces the object at a path. */
     public void put(ApiPath route, JsonNode body) throws RemoteException, InterruptedException {
         call("PUT", route, EngineJson.write(body), USUAL);
     }
 
-    /** Removes what is at a route; what is gone already is fine. */
+    /** Deletes the object at a path. Succeeds if the object does not exist. */
     public void delete(ApiPath route) throws RemoteException, InterruptedException {
         try {
             call("DELETE", route, "", USUAL);
@@ -82,21 +82,26 @@ public final class EngineApi extends EngineReader {
     }
 
     /**
-     * Changes the {@code Spec} of the object at {@code read} by sending it to {@code write} with the version it was read
-     * at. When somebody else was quicker it is read and patched again. Nothing is sent where the patch changes nothing.
+     * Reads the object at {@code readPath}, patches its {@code Spec} and posts it to {@code writePath} with the version
+     * that was read. A concurrent update causes a new read and patch. Nothing is sent if the patch changes nothing.
+     *
+     * @return whether an update was sent
      */
     public boolean revise(ApiPath read, ApiPath write, UnaryOperator<ObjectNode> patch)
             throws RemoteException, InterruptedException {
         return revise(read, write, (_, spec) -> patch.apply(spec), _ -> false);
     }
 
-    /** As above, but the patch also sees the whole object, and an object that is {@code restless} is sent even unchanged. */
+    /**
+     * Updates a spec with a patch that also receives the whole object. An object that matches {@code forceSend} is sent
+     * even if it is unchanged.
+     */
     public boolean revise(ApiPath read, ApiPath write, BinaryOperator<ObjectNode> patch, Predicate<ObjectNode> restless)
             throws RemoteException, InterruptedException {
         return revise(read, write, patch, restless, RegistryAuth.NONE);
     }
 
-    /** As above, and the swarm is told what its nodes are to tell a registry. */
+    /** Updates a spec and also sends the registry credentials that the swarm passes to its nodes. */
     public boolean revise(
             ApiPath read,
             ApiPath write,

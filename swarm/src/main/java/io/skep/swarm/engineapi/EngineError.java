@@ -4,8 +4,8 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 
 /**
- * An engine refused a request. The message names the host and quotes the engine's own words. Retryable where the swarm
- * has no leader for the moment, or the node is no manager (any more): another manager may answer.
+ * An error response from an engine. The message names the host and quotes the engine's message. The error is retryable
+ * if the swarm temporarily has no leader or the node is not a manager, because another manager may succeed.
  */
 public final class EngineError extends RemoteException {
     private static final long serialVersionUID = 1L;
@@ -22,9 +22,12 @@ public final class EngineError extends RemoteException {
     private final int status;
     private final String words;
 
-    /** An error {@code status} of the engine on {@code host}; {@code request} is method and path, without its body. */
+    /**
+     * Creates an error for an HTTP status from the engine on {@code host}. {@code request} is the method and path,
+     * without the body.
+     */
     public EngineError(String host, String request, int status, String words) {
-        super(host + ": " + words + " (" + request + " answered " + status + ")", passing(status, words));
+        super(host + ": " + words + " (" + request + " returned " + status + ")", passing(status, words));
         this.status = status;
         this.words = words;
     }
@@ -33,12 +36,12 @@ public final class EngineError extends RemoteException {
         return status;
     }
 
-    /** What the engine said. */
+    /** Returns the engine's error message. */
     public String words() {
         return words;
     }
 
-    /** Whether somebody else changed the object since it was read. */
+    /** Returns whether another client changed the object after it was read. */
     public boolean outOfSequence() {
         return words.contains("update out of sequence");
     }

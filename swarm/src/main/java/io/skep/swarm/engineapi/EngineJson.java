@@ -8,44 +8,48 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON trees to and from bytes; the only place that holds a mapper. */
+/** Parses and serializes the JSON trees of the Engine API. This is the only class that holds a mapper for them. */
 public final class EngineJson {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
     private EngineJson() {}
 
-    /** An empty object. */
+    /** Returns a new empty object. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    /** An empty list. */
+    /** Returns a new empty array. */
     public static ArrayNode array() {
         return MAPPER.createArrayNode();
     }
 
-    /** Reads a document; an empty one is a missing node. Fails with IllegalArgumentException on what is not JSON. */
+    /**
+     * Parses a document. Empty input yields a missing node.
+     *
+     * @throws IllegalArgumentException if the input is not JSON
+     */
     public static JsonNode parse(byte[] bytes) {
         try {
             return bytes.length == 0 ? MissingNode.getInstance() : MAPPER.readTree(bytes);
         } catch (JacksonException broken) {
-            // The parser's own message quotes the document, which may hold a secret.
+            // The parser's message quotes the document, which may contain a secret.
             throw new IllegalArgumentException("not a JSON document", broken);
         }
     }
 
-    /** Reads a document, as {@link #parse(byte[])}. */
+    /** Parses a document like {@link #parse(byte[])}. */
     public static JsonNode parse(String text) {
         return parse(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The shortest spelling, keys in the order of the tree. */
+    /** Serializes a tree as compact JSON, preserving the order of keys. */
     public static String write(JsonNode node) {
         return MAPPER.writeValueAsString(node);
     }
 
-    /** Whether two documents say the same, however their numbers are held. */
+    /** Returns whether two documents are equal, regardless of the Java types of their numbers. */
     public static boolean same(JsonNode one, JsonNode other) {
         return one.equals(other) || parse(write(one)).equals(parse(write(other)));
     }

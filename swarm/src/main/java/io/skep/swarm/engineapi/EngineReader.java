@@ -16,9 +16,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The engine of one host, read-only by type: it can send nothing but GET requests. The API version is negotiated at the
- * first request and kept. Safe for use by several threads at once. Errors are {@link EngineError} for what the engine
- * refuses, {@link RemoteException} for what does not arrive.
+ * A read-only Engine API client for one host. Its public methods send only GET requests. The API version is negotiated
+ * on the first request and cached. Thread-safe.
+ *
+ * <p>Methods throw {@link EngineError} if the engine rejects a request, and {@link RemoteException} if no usable
+ * response arrives.
  */
 public class EngineReader {
 
@@ -31,26 +33,26 @@ public class EngineReader {
     private final ApiExchange exchange;
     private volatile @Nullable ApiVersion spoken;
 
-    /** The engine of the host that people call {@code host}. */
+    /** Creates a client. The name {@code host} is used in messages. */
     public EngineReader(String host, ReadOnlyConnection looking) {
         this.host = host;
         this.exchange = new ApiExchange(host, looking);
     }
 
-    /** The same engine, spoken to in the version that another one has found out already. */
+    /** Creates a client that reuses the API version that another client negotiated with the same engine. */
     EngineReader(String host, ReadOnlyConnection looking, EngineReader known) {
         this(host, looking);
         this.spoken = known.spoken;
     }
 
-    /** The host's name, for messages. */
+    /** Returns the host's name, for use in messages. */
     public String host() {
         return host;
     }
 
     /**
-     * What the engine tells of itself ({@code /info}). Where it is the first thing asked it needs no version of the API: the
-     * head of the answer says which ones the engine speaks, so that nothing else has to be asked for that.
+     * Returns the engine's {@code /info}. If this is the first request, it is sent without a version and the version is
+     * taken from the response headers, which saves a ping.
      */
     public ObjectNode info() throws RemoteException, InterruptedException {
         if (spoken != null) {
@@ -65,17 +67,17 @@ public class EngineReader {
         return object(request, told);
     }
 
-    /** The document at a route. */
+    /** Returns the document at a path. */
     public JsonNode get(ApiPath route) throws RemoteException, InterruptedException {
         return call("GET", route, "", USUAL);
     }
 
-    /** The document at a route, for which the engine asks a registry. */
+    /** Returns the document at a path that makes the engine query a registry with the given credentials. */
     public JsonNode get(ApiPath route, RegistryAuth auth) throws RemoteException, InterruptedException {
         return call("GET", route, "", auth, USUAL);
     }
 
-    /** The object at a route. */
+    /** Returns the JSON object at a path. */
     public ObjectNode object(ApiPath route) throws RemoteException, InterruptedException {
         return object(new ApiRequest("GET", route.toString(), ""), get(route));
     }
@@ -84,10 +86,10 @@ public class EngineReader {
         if (answer instanceof ObjectNode object) {
             return object;
         }
-        throw new RemoteException(host + ": the engine's answer to " + request + " is not an object", false);
+        throw new RemoteException(host + ": the engine's response to " + request + " is not a JSON object", false);
     }
 
-    /** The object at a route; empty where the engine says 404. */
+    /** Returns the JSON object at a path, or empty if the engine responds with 404. */
     public Optional<ObjectNode> find(ApiPath route) throws RemoteException, InterruptedException {
         try {
             return Optional.of(object(route));
@@ -99,7 +101,7 @@ public class EngineReader {
         }
     }
 
-    /** The list of objects at a route. */
+    /** Returns the JSON objects in the array at a path. */
     public List<ObjectNode> list(ApiPath route) throws RemoteException, InterruptedException {
         List<ObjectNode> objects = new ArrayList<>();
         for (JsonNode item : get(route)) {
@@ -111,8 +113,8 @@ public class EngineReader {
     }
 
     /**
-     * Reads a stream of one JSON document a line, such as {@code /events}, until {@code more} says no, the stream ends
-     * or the time is over (which is an error).
+     * Reads a stream with one JSON document per line, such as {@code /events}, until {@code handler} returns false or
+     * the stream ends. Reaching the timeout is an error.
      */
     public void follow(ApiPath route, Duration limit, Predicate<JsonNode> more)
             throws RemoteException, InterruptedException {
@@ -133,9 +135,10 @@ public class EngineReader {
     }
 
     /**
-     * Reads what is printed at a route, such as {@code /services/web/logs}, until the stream ends or the time is over (which is an error).
+     * Streams the output at a path, such as {@code /services/web/logs}, until the stream ends. Reaching the timeout is
+     * an error.
      *
-     * @param terminal whether a terminal printed it, so that it comes without frames
+     * @param terminal whether the output comes from a TTY and therefore has no frames
      */
     public void hear(ApiPath route, boolean terminal, Duration limit, MultiplexedStream.Hearing hearing)
             throws RemoteException, InterruptedException {
@@ -173,7 +176,7 @@ public class EngineReader {
         return "/v" + version() + route;
     }
 
-    /** The version of the API that is spoken with it. */
+    /** Returns the API version used with this engine, negotiating it if necessary. */
     public ApiVersion version() throws RemoteException, InterruptedException {
         ApiVersion known = spoken;
         if (known == null) {
@@ -196,8 +199,7 @@ public class EngineReader {
                 ApiVersion.parse(head.header("api-version").orElse("1.24")).spokenByBoth();
         if (version.compareTo(ApiVersion.OLDEST) < 0) {
             throw new RemoteException(
-                    host + ": its engine speaks API " + version + ", skep needs at least " + ApiVersion.OLDEST
-                            + " (Docker Engine 19.03); set a newer engine version",
+                    host + ": the engine supports API " + version + ", but skep requires at least " + ApiVersion.OLDEST + " (Docker Engine 19.03). Set a newer engine version",
                     false);
         }
         return version;
@@ -214,7 +216,7 @@ public class EngineReader {
         try {
             return EngineJson.parse(bytes(body));
         } catch (IllegalArgumentException broken) {
-            throw new RemoteException(host + ": the engine's answer to " + request + " is not JSON", false, broken);
+            throw new RemoteException(host + ": the engine's response to " + request + " is not JSON", false, broken);
         }
     }
 
@@ -233,7 +235,7 @@ public class EngineReader {
         for (int count = body.read(part); count >= 0; count = body.read(part)) {
             bytes.write(part, 0, count);
             if (bytes.size() > DOCUMENT_LIMIT) {
-                throw new IOException("the answer is longer than " + DOCUMENT_LIMIT + " bytes");
+                throw new IOException("the response is longer than " + DOCUMENT_LIMIT + " bytes");
             }
         }
         return bytes.toByteArray();

@@ -4,7 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body of a known length. Used by one thread. */
+/** Reads an HTTP body of a known length. Not thread-safe. */
 final class FixedInput extends InputStream {
 
     private final InputStream in;
@@ -28,7 +28,7 @@ final class FixedInput extends InputStream {
         }
         int count = in.read(into, offset, (int) Math.min(length, left));
         if (count < 0) {
-            throw new EOFException("the engine closed the connection in the middle of its answer");
+            throw new EOFException("the engine closed the connection before the response was complete");
         }
         left -= count;
         return count;

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The first line and the headers of an HTTP/1.1 message (RFC 9112), with a limit on their size.
+ * The start line and headers of an HTTP/1.1 message (RFC 9112). Their total size is limited.
  *
- * @param headers by name in small letters
+ * @param headers the header values by lowercase name
  */
 public record HttpHead(String start, SortedMap<String, String> headers) {
 
@@ -24,7 +24,9 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
     private static final Pattern STATUS = Pattern.compile("\\d{3}");
     private static final Pattern LENGTH = Pattern.compile("\\d{1,18}");
 
-    /** Reads up to and with the empty line; fails on the end of the stream and on a head beyond 64 KiB. */
+    /**
+     * Reads through the empty line that ends the headers. Fails if the stream ends first or the headers exceed 64 KiB.
+     */
     public static HttpHead read(InputStream in) throws IOException {
         int room = LIMIT;
         String start = line(in, room);
@@ -38,7 +40,7 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
             room -= line.length();
             int colon = line.indexOf(':');
             if (colon <= 0) {
-                throw new ProtocolException("a header line without a colon");
+                throw new ProtocolException("an HTTP header line has no colon");
             }
             headers.put(
                     line.substring(0, colon).toLowerCase(Locale.ROOT),
@@ -46,12 +48,12 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
         }
     }
 
-    /** The value of a header; the name in small letters. */
+    /** Returns the value of a header. The name must be lowercase. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** The status of a response. */
+    /** Returns the status code of a response. */
     int status() throws ProtocolException {
         String[] words = start.split(" ", 3);
         if (words.length < 2
@@ -62,7 +64,10 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
         return Integer.parseInt(words[1]);
     }
 
-    /** The body that follows: of a given length, in chunks, or up to the end of the stream. */
+    /**
+     * Returns the body that follows the headers. It has a fixed length, is chunked, or extends to the end of the
+     * stream.
+     */
     public InputStream body(InputStream in, boolean request) throws IOException {
         if (header("transfer-encoding")
                 .filter(how -> how.toLowerCase(Locale.ROOT).contains("chunked"))
@@ -78,12 +83,14 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
 
     private static long parsed(String length) throws ProtocolException {
         if (!LENGTH.matcher(length).matches()) {
-            throw new ProtocolException("a content length that is not a number");
+            throw new ProtocolException("the Content-Length header is not a number");
         }
         return Long.parseLong(length);
     }
 
-    /** Reads a line that ends with CR LF or LF, without its end; used for heads and for sizes of chunks. */
+    /**
+     * Reads a line that ends with CRLF or LF and returns it without the terminator. Used for headers and chunk sizes.
+     */
     static String line(InputStream in, int limit) throws IOException {
         byte[] line = new byte[USUAL];
         int length = 0;
@@ -92,7 +99,7 @@ public record HttpHead(String start, SortedMap<String, String> headers) {
                 throw new EOFException("the engine closed the connection early");
             }
             if (length >= limit) {
-                throw new ProtocolException("the head of the answer is longer than " + LIMIT + " bytes");
+                throw new ProtocolException("the response headers are longer than " + LIMIT + " bytes");
             }
             line = length < line.length ? line : Arrays.copyOf(line, 2 * length);
             line[length++] = (byte) letter;

@@ -6,13 +6,20 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Makes lines of text of what frames bring, each output on its own; a line may come in several frames, cut anywhere. Used by one thread. */
+/**
+ * Assembles frames into lines of text, separately for each channel. A line may be split across frames at any byte. Not
+ * thread-safe.
+ */
 public final class LineAssembler implements MultiplexedStream.Hearing {
 
     private final Map<MultiplexedStream.Channel, ByteArrayOutputStream> rest = new EnumMap<>(MultiplexedStream.Channel.class);
     private final BiConsumer<MultiplexedStream.Channel, String> lines;
 
-    /** @param lines told of each line as soon as it is whole */
+    /**
+     * Creates an assembler.
+     *
+     * @param lines receives each line as soon as it is complete
+     */
     public LineAssembler(BiConsumer<MultiplexedStream.Channel, String> lines) {
         this.lines = lines;
         for (MultiplexedStream.Channel channel : MultiplexedStream.Channel.values()) {
@@ -37,7 +44,7 @@ public final class LineAssembler implements MultiplexedStream.Hearing {
         heard(channel, part);
     }
 
-    /** Nothing more comes: what no line feed ended is told too. */
+    /** Emits any final lines that lack a line feed. Call this when the stream has ended. */
     public void end() {
         rest.forEach((channel, line) -> {
             if (line.size() > 0) {

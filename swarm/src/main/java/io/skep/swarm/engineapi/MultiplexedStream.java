@@ -7,9 +7,10 @@ import java.net.ProtocolException;
 import java.util.Arrays;
 
 /**
- * The stream in which an engine sends what several outputs print: frames of a head of eight bytes (which output, three zeros, the size,
- * most significant byte first) and as many bytes as that says. Docker Engine API, "Attach to a container", stream format. What comes of a
- * terminal has no frames.
+ * Reads the stream format in which an engine multiplexes stdout and stderr. Each frame has an eight-byte header (the
+ * channel, three zero bytes and the big-endian payload size), followed by the payload. TTY output has no frames.
+ *
+ * <p>Source: Docker Engine API, "Attach to a container", stream format.
  */
 public final class MultiplexedStream {
 
@@ -19,27 +20,31 @@ public final class MultiplexedStream {
 
     private MultiplexedStream() {}
 
-    /** Where the bytes of a frame were printed. */
+    /** The output channel that a frame belongs to. */
     public enum Channel {
-        /** Standard output; also what is told to be standard input, which nobody sends. */
+        /** Standard output. Also covers frames marked as standard input, which engines do not send. */
         OUT,
         /** Standard error. */
         ERR,
-        /** The engine itself has something to say of the stream. */
+        /** A message from the engine about the stream itself. */
         ENGINE
     }
 
-    /** Who hears what is printed; by one thread. */
+    /** Receives the output of a stream. Called from a single thread. */
     public interface Hearing {
 
-        /** A whole frame; of a terminal, what has arrived. */
+        /** Receives a complete frame or, for a TTY, the bytes that have arrived. */
         void heard(Channel channel, byte[] bytes) throws IOException;
 
-        /** What came of a frame before the connection ended in the middle of it. */
+        /** Receives the part of a frame that arrived before the connection closed. */
         default void cut(Channel channel, byte[] part) throws IOException {}
     }
 
-    /** Reads frames up to the end of the stream; an {@link EOFException} where that ends within one. */
+    /**
+     * Reads frames until the stream ends.
+     *
+     * @throws EOFException if the stream ends inside a frame
+     */
     public static void read(InputStream in, Hearing hearing) throws IOException {
         while (true) {
             byte[] head = some(in, HEAD);
@@ -47,20 +52,20 @@ public final class MultiplexedStream {
                 return;
             }
             if (head.length < HEAD) {
-                throw new EOFException("the stream ended within the head of a frame");
+                throw new EOFException("the stream ended inside a frame header");
             }
             Channel channel = channel(head);
             int size = size(head);
             byte[] bytes = some(in, size);
             if (bytes.length < size) {
                 hearing.cut(channel, bytes);
-                throw new EOFException("the stream ended within a frame");
+                throw new EOFException("the stream ended inside a frame");
             }
             hearing.heard(channel, bytes);
         }
     }
 
-    /** Reads what a terminal prints up to the end of the stream. */
+    /** Reads unframed TTY output until the stream ends. */
     public static void readTerminal(InputStream in, Hearing hearing) throws IOException {
         byte[] part = new byte[PART];
         for (int count = in.read(part, 0, PART); count >= 0; count = in.read(part, 0, PART)) {
@@ -70,13 +75,13 @@ public final class MultiplexedStream {
 
     private static Channel channel(byte[] head) throws ProtocolException {
         if (head[1] != 0 || head[2] != 0 || head[3] != 0) {
-            throw new ProtocolException("a frame without a proper head");
+            throw new ProtocolException("a frame has an invalid header");
         }
         return switch (head[0]) {
             case 0, 1 -> Channel.OUT;
             case 2 -> Channel.ERR;
             case 3 -> Channel.ENGINE;
-            default -> throw new ProtocolException("a frame of the unknown output " + head[0]);
+            default -> throw new ProtocolException("a frame has the unknown stream type " + head[0]);
         };
     }
 
@@ -86,12 +91,15 @@ public final class MultiplexedStream {
             size = (size << Byte.SIZE) | (head[index] & 0xff);
         }
         if (size > LIMIT) {
-            throw new ProtocolException("a frame of " + size + " bytes");
+            throw new ProtocolException("a frame of " + size + " bytes exceeds the size limit");
         }
         return (int) size;
     }
 
-    /** So many bytes, or fewer where the stream ends; whoever cuts the connection off in the middle of an answer says so by an exception. */
+    /**
+     * Reads {@code size} bytes, or fewer if the stream ends. A truncated HTTP body signals its end with an exception,
+     * which is rethrown only if no bytes were read.
+     */
     private static byte[] some(InputStream in, int size) throws IOException {
         byte[] bytes = new byte[size];
         int have = 0;

@@ -7,12 +7,12 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the engine is to tell a registry, for the header {@code X-Registry-Auth} of one request: a JSON document in base64url, as the
- * Engine API's document has it under <i>Authentication</i>. It has no text form and is written nowhere.
+ * Registry credentials for the {@code X-Registry-Auth} header of a request: a base64url-encoded JSON document, as
+ * described under <i>Authentication</i> in the Engine API reference. The credentials are never printed or stored.
  */
 public final class RegistryAuth {
 
-    /** Nothing: the registry is asked as anybody. */
+    /** No credentials. The registry is accessed anonymously. */
     public static final RegistryAuth NONE = new RegistryAuth(Optional.empty());
 
     private final Optional<String> header;
@@ -21,7 +21,7 @@ public final class RegistryAuth {
         this.header = header;
     }
 
-    /** A login at a server. */
+    /** Encodes the credentials for a registry server. */
     public static RegistryAuth of(String server, RegistryCredentials login) {
         ObjectNode document = EngineJson.object().put("serveraddress", server);
         login.revealToken()
@@ -32,13 +32,13 @@ public final class RegistryAuth {
         return new RegistryAuth(Optional.of(Base64.getUrlEncoder().encodeToString(text)));
     }
 
-    /** The text of the header; empty where none is to be sent. */
+    /** Returns the header value, or empty if no header should be sent. */
     Optional<String> header() {
         return header;
     }
 
     @Override
     public String toString() {
-        return "(registry login)";
+        return "(registry credentials)";
     }
 }

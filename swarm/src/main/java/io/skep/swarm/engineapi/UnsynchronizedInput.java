@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * A small buffer before a stream that one thread reads, letter by letter for the most part: without the locks that make up most of
- * the cost of {@link java.io.BufferedInputStream} there.
+ * A small buffer for a stream that a single thread reads mostly byte by byte. It avoids the locking that dominates the
+ * cost of {@link java.io.BufferedInputStream} in that case.
  */
 final class UnsynchronizedInput extends InputStream {
 
@@ -23,7 +23,7 @@ final class UnsynchronizedInput extends InputStream {
         return arrived() ? buffer[next++] & 0xff : -1;
     }
 
-    /** Gives what has arrived, and waits only where nothing has. */
+    /** Returns the bytes that are available, and blocks only if there are none. */
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
         if (length == 0) {

@@ -1,4 +1,7 @@
-/** A thin HTTP client for the Docker Engine API over a stream to the engine's socket: documents stay trees, so an update never erases a field it does not know. */
+/**
+ * A thin HTTP client for the Docker Engine API that runs over a stream to the engine's socket. Documents remain JSON
+ * trees, so an update never erases a field that skep does not know.
+ */
 @NullMarked
 package io.skep.swarm.engineapi;
 

@@ -15,20 +15,20 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A program {@code docker-credential-NAME} that keeps logins: {@code get} reads a server and prints a login. Source: the protocol of
- * docker-credential-helpers.
+ * Runs a {@code docker-credential-NAME} program. Its {@code get} command reads a server name and prints the
+ * credentials. Source: the docker-credential-helpers protocol.
  *
- * @param name as Docker's config has it: {@code pass}
- * @param folders the program is looked for in
+ * @param name the helper's name in Docker's config, such as {@code pass}
+ * @param folders the directories to search for the program
  */
 record CredentialHelper(String name, List<Path> folders) {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    /** What the program prints where it keeps nothing for the server, and ends as failed. */
+    /** The text that a helper prints, along with a nonzero exit code, if it has no credentials for the server. */
     private static final String NOTHING_KEPT = "credentials not found in native keychain";
 
-    /** The user name under which a token is kept. */
+    /** The user name that marks the secret as an identity token. */
     private static final String TOKEN = "<token>";
 
     Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
@@ -37,10 +37,9 @@ record CredentialHelper(String name, List<Path> folders) {
         if (output.exit() != 0 && output.out().strip().equals(NOTHING_KEPT)) {
             return Optional.empty();
         } else if (output.exit() != 0) {
-            // What it printed may hold a login.
+            // The output may contain credentials, so the message omits it.
             throw new RemoteException(
-                    program + " failed for " + server + " with exit code " + output.exit() + "; try it: echo " + server
-                            + " | " + program + " get",
+                    program + " failed for " + server + " with exit code " + output.exit() + ". To see the error, run: echo " + server + " | " + program + " get",
                     false);
         }
         JsonNode told = parsed(program, output.out());
@@ -62,7 +61,7 @@ record CredentialHelper(String name, List<Path> folders) {
                     .run();
         } catch (IOException missing) {
             throw new RemoteException(
-                    program + ", which Docker's config names for " + server + ", cannot be run", false, missing);
+                    "Cannot run " + program + ", the credential helper that Docker's config specifies for " + server, false, missing);
         }
     }
 
@@ -70,7 +69,7 @@ record CredentialHelper(String name, List<Path> folders) {
         try {
             return EngineJson.parse(text);
         } catch (IllegalArgumentException _) {
-            throw new RemoteException(program + " printed something else than a login", false);
+            throw new RemoteException(program + " did not print valid credentials", false);
         }
     }
 }

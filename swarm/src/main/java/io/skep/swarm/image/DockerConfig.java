@@ -19,19 +19,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * The logins that {@code docker login} keeps on this machine: in {@code config.json} itself, or with a helper program that it names for
- * one server ({@code credHelpers}) or for all ({@code credsStore}). The file is read when a login is asked for, and nothing of it is kept.
- * Source: the manual of {@code docker login}.
+ * Reads the credentials that {@code docker login} stores on this machine. They are either in {@code config.json} or
+ * held by a helper program that the file names for one server ({@code credHelpers}) or for all servers ({@code
+ * credsStore}). The file is read on each lookup and never cached. Source: the {@code docker login} manual.
  *
- * @param folder of {@code config.json}; empty where there is none
- * @param programs the folders helper programs are looked for in
+ * @param folder the directory that contains {@code config.json}, or empty if there is none
+ * @param programs the directories to search for credential helpers
  */
 public record DockerConfig(Optional<Path> folder, List<Path> programs) implements CredentialStore {
     public DockerConfig {
         programs = List.copyOf(programs);
     }
 
-    /** That of an environment: the folder {@code DOCKER_CONFIG}, else {@code .docker} in the home folder. */
+    /**
+     * Locates the config from environment variables: {@code DOCKER_CONFIG} if it is set, otherwise {@code .docker} in
+     * the home directory.
+     */
     public static DockerConfig of(Map<String, String> environment) {
         Optional<Path> home = said(environment, "HOME").map(text -> Path.of(text, ".docker"));
         List<Path> programs = said(environment, "PATH").stream()
@@ -65,13 +68,16 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
         } catch (NoSuchFileException none) {
             return MissingNode.getInstance();
         } catch (IOException unreadable) {
-            throw new RemoteException("Docker's " + file + " cannot be read", false, unreadable);
+            throw new RemoteException("Cannot read the Docker config file " + file, false, unreadable);
         } catch (IllegalArgumentException _) {
-            throw new RemoteException("Docker's " + file + " is not JSON", false);
+            throw new RemoteException("The Docker config file " + file + " is not valid JSON", false);
         }
     }
 
-    /** That of the very server, else the first of its host; entries may be empty. */
+    /**
+     * Returns the credentials stored for exactly this server, or else the first ones stored for the same host. Empty
+     * entries are skipped.
+     */
     private Optional<RegistryCredentials> written(JsonNode config, String server) throws RemoteException {
         JsonNode entries = config.path("auths");
         Optional<RegistryCredentials> found = login(server, entries.path(server));
@@ -112,13 +118,16 @@ public record DockerConfig(Optional<Path> folder, List<Path> programs) implement
         }
     }
 
-    /** What is wrong does not go along: it may quote a password. */
+    /** Creates the error for a malformed entry. It omits the cause, which may quote a password. */
     private static RemoteException unlike(String server) {
         return new RemoteException(
-                "Docker's login for " + server + " is not as docker login writes it; type docker login anew", false);
+                "Docker's stored credentials for " + server + " are malformed. Run `docker login` again", false);
     }
 
-    /** Old logins are kept under whole addresses: {@code https://registry.shop/v1/}. */
+    /**
+     * Returns the host part of a server name. Older entries are stored under full URLs such as {@code
+     * https://registry.shop/v1/}.
+     */
     private static String host(String server) {
         return server.replaceFirst("^https?://", "").replaceFirst("/.*$", "");
     }

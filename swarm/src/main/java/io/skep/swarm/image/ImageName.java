@@ -4,41 +4,44 @@ import io.skep.swarm.engineapi.ApiPath;
 import java.util.regex.Pattern;
 
 /**
- * The name of an image as people write it: {@code redis:7}, {@code registry.shop:5000/web@sha256:...}. Source: the grammar of references
- * of the distribution project.
+ * An image reference, such as {@code redis:7} or {@code registry.shop:5000/web@sha256:...}. Source: the reference
+ * grammar of the distribution project.
  *
- * @param text as it is written
+ * @param text the reference as written
  */
 public record ImageName(String text) {
 
-    /** The server under which Docker keeps the login of its own registry. */
+    /** The server name under which Docker stores the credentials for Docker Hub. */
     private static final String DOCKER_HUB = "https://index.docker.io/v1/";
 
     private static final Pattern FORM =
             Pattern.compile("([\\w.:\\[\\]-]+/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]*)?(@\\S+)?");
 
-    /** Whether it may be a name; lets some through that engines refuse, and none the other way. */
+    /**
+     * Returns whether the reference looks valid. The check accepts some references that engines reject, but never
+     * rejects a valid one.
+     */
     public boolean wellFormed() {
         return FORM.matcher(text).matches();
     }
 
-    /** Whether it says which image it is, whatever its registry says later. */
+    /** Returns whether the reference has a digest, and so identifies the same image even if its tag moves. */
     public boolean exact() {
         return text.contains("@");
     }
 
-    /** The name without the digest. */
+    /** Returns the reference without its digest. */
     public ImageName bare() {
         int at = text.indexOf('@');
         return at < 0 ? this : new ImageName(text.substring(0, at));
     }
 
-    /** The same with the digest of the very image. */
+    /** Returns the reference with the given digest, replacing any existing one. */
     public ImageName with(String digest) {
         return new ImageName(bare().text + "@" + digest);
     }
 
-    /** The server its registry's login is kept for. */
+    /** Returns the server name under which the registry's credentials are stored. */
     public String server() {
         int slash = text.indexOf('/');
         String first = slash < 0 ? "" : text.substring(0, slash);
@@ -47,7 +50,7 @@ public record ImageName(String text) {
         return host && !hub ? first : DOCKER_HUB;
     }
 
-    /** Where an engine tells what the registry says of it. */
+    /** Returns the Engine API path that looks up the image in its registry. */
     ApiPath distribution() {
         return ApiPath.to("/distribution", (text + "/json").split("/", -1));
     }

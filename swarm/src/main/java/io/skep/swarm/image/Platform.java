@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** What an image is made for, or a node is: {@code linux/amd64}. Nodes say the processor as their kernel does, images as Go does. */
+/**
+ * The operating system and architecture of an image or a node, such as {@code linux/amd64}. Nodes report the kernel's
+ * name for the architecture, and images use Go's.
+ */
 public record Platform(String system, String processor) {
 
     private static final Map<String, String> NAMES = Map.of(
@@ -17,7 +20,10 @@ public record Platform(String system, String processor) {
             "i386", "386",
             "i686", "386");
 
-    /** That of a document with {@code OS} and {@code Architecture}, in whichever letters. */
+    /**
+     * Reads a platform from a document with {@code OS} and {@code Architecture} fields, whose names may also be
+     * lowercase.
+     */
     public static Platform of(JsonNode document) {
         String system = document.path("OS").asString(document.path("os").asString(""));
         String processor = document.path("Architecture")
@@ -26,7 +32,10 @@ public record Platform(String system, String processor) {
         return new Platform(system.toLowerCase(Locale.ROOT), NAMES.getOrDefault(small, small));
     }
 
-    /** Whether both its parts are said; what an image holds beside programs has none. */
+    /**
+     * Returns whether both parts are known. The manifests of an image that are not runnable, such as attestations, have
+     * no known platform.
+     */
     public boolean known() {
         return !system.isEmpty() && !processor.isEmpty() && !system.equals("unknown");
     }

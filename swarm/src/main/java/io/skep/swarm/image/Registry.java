@@ -11,27 +11,30 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** The registry of an image, as an engine reaches it. */
+/** Looks up images in their registries through an engine. */
 public final class Registry {
 
     private Registry() {}
 
-    /** What came of asking for an image. */
+    /** The result of an image lookup. */
     public sealed interface Answer {
 
         /**
-         * It is there.
+         * The registry has the image.
          *
-         * @param digest of the very image; empty where the registry does not tell
-         * @param platforms it is made for; none where the registry does not tell
+         * @param digest the image's digest, or an empty string if the registry does not report it
+         * @param platforms the platforms that the image supports, or an empty list if the registry does not report them
          */
         record Known(String digest, List<Platform> platforms) implements Answer {}
 
-        /** The registry does not have it, does not give it, or does not answer; {@code why} names the engine and the cause. */
+        /**
+         * The registry does not have the image, denied access or did not respond. {@code reason} names the engine and
+         * the cause.
+         */
         record Unknown(String why) implements Answer {}
     }
 
-    /** Asks the registry of an image through an engine, with what this machine knows of a login there. */
+    /** Looks up an image in its registry through an engine, using the given credentials. */
     public static Answer ask(EngineReader engine, ImageName image, RegistryAuth auth) throws InterruptedException {
         try {
             JsonNode told = engine.get(image.distribution(), auth);
@@ -45,7 +48,7 @@ public final class Registry {
         }
     }
 
-    /** What the registry of an image is to be told; nothing where this machine keeps no login for it. */
+    /** Returns this machine's credentials for an image's registry, or {@link RegistryAuth#NONE} if it has none. */
     public static RegistryAuth auth(ReadContext window, ImageName image) throws RemoteException, InterruptedException {
         String server = image.server();
         Optional<RegistryCredentials> login = window.login(server);

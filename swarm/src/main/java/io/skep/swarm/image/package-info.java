@@ -1,4 +1,4 @@
-/** Images and the registries they come from: what a name stands for, and who one is to a registry. */
+/** Parses image references, resolves them to digests and finds registry credentials. */
 @NullMarked
 package io.skep.swarm.image;
 

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A line that a task printed, or that the engine has to say of the logs themselves.
+ * A line that a task printed, or a message from the engine about the log stream.
  *
- * @param at when it was printed; empty where nobody says
- * @param task the id of the task; empty for what the engine says
+ * @param at the time the line was printed, or empty if it has no timestamp
+ * @param task the task ID, or an empty string for a message from the engine
  */
 record LogLine(Optional<Instant> at, String task, Channel channel, String text) {}

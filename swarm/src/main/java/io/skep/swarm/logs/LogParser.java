@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes lines of a service's logs as engines send them with {@code timestamps} and {@code details}: each message is a moment, details such as
- * {@code com.docker.swarm.task.id=...}, and what was printed. A line that is too long for the engine comes in several messages, of which
- * only the last ends with a line feed: those of one task and output are put together. Used by one thread.
+ * Parses service logs that were requested with {@code timestamps} and {@code details}. Each message consists of a
+ * timestamp, details such as {@code com.docker.swarm.task.id=...}, and the printed text. The engine splits a long line
+ * into several messages, and only the last ends with a line feed. The parser joins them per task and channel. Not
+ * thread-safe.
  */
 final class LogParser implements MultiplexedStream.Hearing {
 
@@ -27,7 +28,11 @@ final class LogParser implements MultiplexedStream.Hearing {
     private final LineAssembler terminal;
     private final boolean framed;
 
-    /** @param terminal whether the tasks print to a terminal, so that nothing tells where a message ends but its line feed */
+    /**
+     * Creates a parser.
+     *
+     * @param terminal whether the tasks print to a TTY, in which case only a line feed marks the end of a message
+     */
     LogParser(boolean terminal, Consumer<LogLine> lines) {
         this.framed = !terminal;
         this.lines = lines;
@@ -42,7 +47,8 @@ final class LogParser implements MultiplexedStream.Hearing {
         }
         boolean whole = bytes.length > 0 && bytes[bytes.length - 1] == '\n';
         byte[] printed = whole ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
-        // A letter may be cut in two where a message ends: bytes are put together, and only then read as text.
+        // A multibyte character may be split between messages, so the bytes are joined before they are decoded as
+        // UTF-8.
         LogLine part = message(channel, new String(printed, StandardCharsets.ISO_8859_1));
         String place = part.task() + channel;
         LogLine line = Optional.ofNullable(begun.remove(place))
@@ -55,7 +61,7 @@ final class LogParser implements MultiplexedStream.Hearing {
         }
     }
 
-    /** Nothing more comes: what no line feed ended is told too. */
+    /** Emits any final lines that lack a line feed. Call this when the stream has ended. */
     void end() {
         terminal.end();
         begun.values().forEach(this::tell);

@@ -4,7 +4,10 @@ import io.skep.plans.apply.ReadContext;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a manager says when it cannot get the logs of all tasks, with the names of hosts in place of the ids of nodes. */
+/**
+ * Rewrites the message that a manager sends when it cannot get the logs of all tasks, replacing node IDs with host
+ * names.
+ */
 final class MissingLines {
 
     private static final Pattern INCOMPLETE = Pattern.compile("incomplete log stream.* reasons: (.*)");
@@ -12,7 +15,7 @@ final class MissingLines {
 
     private MissingLines() {}
 
-    /** Any other remark stays as it is. */
+    /** Returns the rewritten message. Any other message is returned unchanged. */
     static String explained(String remark, ReadContext window) {
         Matcher incomplete = INCOMPLETE.matcher(remark);
         if (!incomplete.find()) {
@@ -20,7 +23,7 @@ final class MissingLines {
         }
         String why = NODE.matcher(incomplete.group(1))
                 .replaceAll(node -> Matcher.quoteReplacement(name(node.group(1), window)));
-        return "lines are missing: " + why + ". To see more, type: skep status";
+        return "some log lines are missing: " + why + ". For details, run: skep status";
     }
 
     private static String name(String id, ReadContext window) {

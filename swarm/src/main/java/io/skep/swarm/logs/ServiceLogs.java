@@ -17,8 +17,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a service's tasks print, through a manager. While it is followed, a connection that is lost is told of, and it goes on through
- * whichever manager answers: from a little before the last line on, without those that were told already. Used once.
+ * Streams the logs of a service's tasks through a manager. In follow mode, a lost connection is reported and the stream
+ * resumes through any reachable manager. It resumes shortly before the last line and skips the lines that were already
+ * delivered. Each instance is used once.
  */
 public final class ServiceLogs {
 
@@ -36,20 +37,22 @@ public final class ServiceLogs {
     private int vain;
 
     /**
-     * What is to be read.
+     * Selects the logs to read.
      *
-     * @param tail how many of the last lines of each task, or {@code all}
-     * @param since the moment to begin at; empty for the beginning
+     * @param tail the number of most recent lines per task, or {@code all}
+     * @param since the time to start at, or empty to start at the beginning
      */
     public record Asked(String service, boolean follow, String tail, Optional<Instant> since) {}
 
-    /** Who is told of it. */
+    /** Receives log lines and notices. */
     public interface Listener {
 
-        /** A line of a task; {@code name} is {@code web.2@delta}, {@code at} when it was printed. */
+        /**
+         * Receives a line that a task printed at {@code timestamp}. {@code taskName} has the form {@code web.2@delta}.
+         */
         void line(String name, Instant at, boolean err, String text);
 
-        /** Something about the logs themselves: what the engine says, or that a connection was lost. */
+        /** Receives a notice about the stream itself, such as a message from the engine or a lost connection. */
         void remark(String text);
     }
 
@@ -60,7 +63,7 @@ public final class ServiceLogs {
         this.listener = listener;
     }
 
-    /** Reads to the end; while it is followed there is none before the service is removed. */
+    /** Streams the logs until they end. In follow mode they end only when the service is removed. */
     public void tell() throws RemoteException, InterruptedException {
         boolean first = true;
         while (true) {
@@ -76,14 +79,13 @@ public final class ServiceLogs {
                 if (!asked.follow()) {
                     return;
                 }
-                again("the engine of " + manager.host() + " ended the stream");
+                again("the engine on " + manager.host() + " closed the stream");
             } catch (RemoteException lost) {
                 if (!asked.follow() || !lost.retryable() || (first && told.isEmpty() && vain == 0)) {
                     throw told.isEmpty()
                             ? lost
                             : new RemoteException(
-                                    "The connection was lost in the middle of the logs: " + ErrorText.of(lost)
-                                            + ". What is above is not all",
+                                    "The connection was lost while reading the logs: " + ErrorText.of(lost) + ". The output above is incomplete",
                                     true,
                                     lost);
                 }
@@ -96,7 +98,7 @@ public final class ServiceLogs {
 
     private EngineReader manager() throws RemoteException, InterruptedException {
         return switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> throw new UserError("There is no swarm, and so no logs of services.");
+            case Managers.Found.Gone() -> throw new UserError("Cannot read service logs because the swarm does not exist.");
             case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
             case Managers.Found.Reached reached -> reached.engine();
         };
@@ -104,7 +106,7 @@ public final class ServiceLogs {
 
     private void ended(boolean first) {
         if (first) {
-            throw new UserError("There is no service " + asked.service() + ". To see which there are, type: skep ps");
+            throw new UserError("Service " + asked.service() + " does not exist. Run `skep ps` to list the services.");
         }
         listener.remark("service " + asked.service() + " was removed");
     }
@@ -112,10 +114,10 @@ public final class ServiceLogs {
     private void again(String why) throws RemoteException {
         if (++vain > TRIES) {
             throw new RemoteException(
-                    "The logs of " + asked.service() + " were lost, and not found again in " + TRIES + " tries: " + why,
+                    "The log stream of " + asked.service() + " was lost and could not be resumed after " + TRIES + " attempts: " + why,
                     true);
         }
-        listener.remark("the logs broke off: " + why + ". Going on through whichever manager answers");
+        listener.remark("the log stream was interrupted: " + why + ". Reconnecting through any reachable manager");
     }
 
     private void hear(EngineReader manager, ObjectNode service, Map<String, Instant> before)
@@ -146,7 +148,7 @@ public final class ServiceLogs {
                     reading);
             whole = true;
         } finally {
-            // What is followed comes again, and whole, when it goes on.
+            // In follow mode, a partial line is dropped because it arrives again in full after reconnecting.
             if (whole || !asked.follow()) {
                 reading.end();
             }

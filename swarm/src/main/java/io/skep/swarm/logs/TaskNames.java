@@ -8,7 +8,10 @@ import io.skep.swarm.task.TaskListing;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What tasks are called: {@code web.2@delta}. One that is not known yet is asked for, once. */
+/**
+ * Resolves task IDs to names such as {@code web.2@delta}. An unknown ID triggers one query to the manager, and the
+ * result is cached.
+ */
 final class TaskNames {
 
     private final ReadContext window;
@@ -20,7 +23,7 @@ final class TaskNames {
         this.manager = manager;
     }
 
-    /** Its name; its id where no manager knows it any more. */
+    /** Returns the task's name, or its ID if the manager no longer knows the task. */
     String of(String id) {
         if (!names.containsKey(id)) {
             learn();
@@ -34,8 +37,8 @@ final class TaskNames {
                 names.put(task.id(), task.name() + "@" + task.where());
             }
         } catch (RemoteException silent) {
-            // A line without a good name is better than none; the next task that is not known asks again.
-            System.getLogger(TaskNames.class.getName()).log(System.Logger.Level.DEBUG, "names of tasks", silent);
+            // A line labeled with an ID is better than no line. The next unknown task triggers another query.
+            System.getLogger(TaskNames.class.getName()).log(System.Logger.Level.DEBUG, "Failed to list task names", silent);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

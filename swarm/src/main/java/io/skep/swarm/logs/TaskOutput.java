@@ -9,17 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The last lines that one task printed. */
+/** Reads the last lines that a task printed. */
 public final class TaskOutput {
     private static final int LINES = 20;
     private static final int WIDTH = 500;
 
-    /** The engine keeps the stream open while it waits for a node that is down. */
+    /**
+     * The read timeout. It is needed because the engine keeps the stream open while it waits for a node that is down.
+     */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private TaskOutput() {}
 
-    /** Fails only where not even one line could be read. */
+    /** Returns the task's last lines. Fails only if the stream breaks before any line was read. */
     public static List<String> tail(EngineReader manager, ObjectNode service, String taskId)
             throws RemoteException, InterruptedException {
         boolean terminal = service.path("Spec")
@@ -34,7 +36,7 @@ public final class TaskOutput {
                 lines.add(
                         line.text().length() <= WIDTH
                                 ? line.text()
-                                : "(a line of " + line.text().length() + " characters)");
+                                : "(a line of " + line.text().length() + " characters was omitted)");
             }
         });
         ApiPath route = ApiPath.to("/services", service.path("ID").asString(""), "logs")
@@ -49,7 +51,7 @@ public final class TaskOutput {
             if (lines.isEmpty()) {
                 throw failure;
             }
-            lines.add("(the log broke off: " + ErrorText.of(failure) + ")");
+            lines.add("(the log stream was interrupted: " + ErrorText.of(failure) + ")");
         }
         reading.end();
         return List.copyOf(lines);

@@ -1,4 +1,4 @@
-/** What the tasks of a service print, line by line. */
+/** Reads and parses the logs of a service's tasks. */
 @NullMarked
 package io.skep.swarm.logs;
 

@@ -20,7 +20,7 @@ import io.skep.swarm.service.spec.Services;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes a service; one of ours that a broken-off run left is brought to the wanted spec. */
+/** Creates a service. If an interrupted run already created it, updates it to the desired spec instead. */
 public record CreateService(Address address, Entries spec) implements Step {
 
     @Override
@@ -68,8 +68,7 @@ public record CreateService(Address address, Entries spec) implements Step {
                 service.path("ID").asString(""));
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    "A service " + name + " is in the swarm already: " + foreign.get()
-                            + ". Name yours otherwise, or remove it (docker service rm " + name + ")",
+                    "Service " + name + " already exists in the swarm, and " + foreign.get() + ". Rename your service, or run `docker service rm " + name + "` to remove the existing one",
                     false);
         }
     }

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out, while planning, which image the name of a service's image stands for, so that the plan says it, and whether the nodes that
- * may run it can. Where there is no manager to ask yet, apply asks.
+ * Resolves a service's image to a digest during planning, so that the plan names the exact image. Also checks that the
+ * eligible nodes can run the image. If no manager is available yet, the image is resolved during apply instead.
  */
 record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
 
@@ -81,14 +81,17 @@ record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
         try {
             return Registry.auth(window, image);
         } catch (RemoteException unreadable) {
-            said.add(Diagnostic.error("No login for a registry", told() + ": " + ErrorText.of(unreadable) + ".")
-                    .withHint("Type docker login, or write registry_auth = false.")
+            said.add(Diagnostic.error("Cannot read registry credentials", told() + ": " + ErrorText.of(unreadable) + ".")
+                    .withHint("Run `docker login`, or set registry_auth = false.")
                     .asWarning());
             return RegistryAuth.NONE;
         }
     }
 
-    /** An image that runs already is not another one for being said more exactly. */
+    /**
+     * Returns the image value to plan. If the service already runs this digest, returns the observed value, so that
+     * pinning alone is not a change.
+     */
     private Value shown(EngineReader manager, ImageName exact, Observed seen) throws InterruptedException {
         if (seen instanceof Observed.Present(Entries values, var _)) {
             try {
@@ -110,7 +113,7 @@ record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
             throws InterruptedException {
         try {
             return PlatformEligibility.unfit(manager.list(ApiPath.to("/nodes")), wanted.spec(), known.platforms())
-                    .map(found -> found.diagnostic(told() + ", image " + image.text() + ","));
+                    .map(found -> found.diagnostic(told() + ": image " + image.text()));
         } catch (RemoteException unreached) {
             return Optional.empty();
         }
@@ -118,10 +121,9 @@ record ImagePinner(ReadContext window, Resource wanted, RefreshTarget target) {
 
     private Diagnostic unknown(ImageName image, String why) {
         return Diagnostic.error(
-                        "Image not found out",
-                        told() + ": which image " + image.text() + " is could not be found out: " + why
-                                + ". It goes to the swarm as it is written, and runs on nodes that have it.")
-                .withHint("Write resolve_image = \"never\" where its nodes have it.")
+                        "Cannot resolve image",
+                        told() + ": image " + image.text() + " could not be resolved to a digest: " + why + ". The name is sent to the swarm as written, and tasks run on nodes that already have the image.")
+                .withHint("If the nodes already have the image, set resolve_image = \"never\".")
                 .asWarning();
     }
 

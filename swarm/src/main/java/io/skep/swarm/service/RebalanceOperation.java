@@ -26,11 +26,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The operation that spreads unevenly placed tasks anew.
+ * Finds the services whose tasks are unevenly spread, and builds the steps that reschedule them.
  *
- * @param uneven the services that it is about
- * @param remarks services that are passed over although they are uneven or were named, each with why; and those that would
- *     leave data behind
+ * @param uneven the services to rebalance
+ * @param remarks one message for each uneven or explicitly named service that is skipped, and for each service that
+ *     would leave data behind
  */
 public record RebalanceOperation(List<Uneven> uneven, List<String> remarks) {
     public RebalanceOperation {
@@ -41,20 +41,20 @@ public record RebalanceOperation(List<Uneven> uneven, List<String> remarks) {
     /**
      * A service whose tasks are unevenly spread.
      *
-     * @param tasks how many there are, by the name of each node that may have them
-     * @param how its update settings in words: {@code start-first, 1 at a time}
+     * @param tasks the task count of each eligible node, by hostname
+     * @param how a summary of its update settings, such as {@code start-first, 1 at a time}
      */
     public record Uneven(Address address, SortedMap<String, Long> tasks, String how) {}
 
     /**
-     * Looks for them through a manager; fails where none answers.
+     * Queries a manager for unevenly spread services. Fails if no manager responds.
      *
-     * @param named by name or address; empty for all services that skep made or took up
+     * @param named service names or addresses, or an empty collection for all services that skep manages
      */
     public static RebalanceOperation of(ReadContext window, State state, Collection<String> named)
             throws RemoteException, InterruptedException {
         EngineReader manager = switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> throw new UserError("There is no swarm, and so nothing to rebalance.");
+            case Managers.Found.Gone() -> throw new UserError("There is nothing to rebalance because the swarm does not exist.");
             case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
             case Managers.Found.Reached reached -> reached.engine();
         };
@@ -77,15 +77,14 @@ public record RebalanceOperation(List<Uneven> uneven, List<String> remarks) {
                 uneven.add(new Uneven(address, names(spread, nodes), how(service.path("Spec"))));
                 LocalVolumes volumes = LocalVolumes.of(service.path("Spec"));
                 if (!volumes.isEmpty()) {
-                    remarks.add("service " + ObjectNames.docker(address) + " uses " + volumes
-                            + ", and a task that moves starts without that data");
+                    remarks.add("service " + ObjectNames.docker(address) + " uses " + volumes + ", so a task that moves to another node starts without that data");
                 }
             }
         }
         return new RebalanceOperation(uneven, remarks);
     }
 
-    /** The steps, one service after the other. */
+    /** Returns one step per service, to be run in sequence. */
     public List<Step> steps(State state) {
         return uneven.stream()
                 .<Step>map(each -> new RespreadService(
@@ -96,7 +95,10 @@ public record RebalanceOperation(List<Uneven> uneven, List<String> remarks) {
                 .toList();
     }
 
-    /** Those of ours that are recorded and there; one that is named and is none of these is an error. */
+    /**
+     * Returns the selected services that are in the state, exist in the swarm and are managed by skep. Naming any other
+     * service is an error.
+     */
     private static List<Address> chosen(
             ReadContext window, State state, List<ObjectNode> services, Collection<String> named) {
         List<Address> ours = state.resources().keySet().stream()
@@ -115,24 +117,24 @@ public record RebalanceOperation(List<Uneven> uneven, List<String> remarks) {
                     .findFirst()
                     .orElseThrow(() -> new UserError(
                             services.stream().anyMatch(each -> called(each, name))
-                                    ? "skep neither made nor took up the service " + name + ", and leaves it alone."
-                                    : "There is no service " + name + ".")));
+                                    ? "Cannot rebalance service " + name + " because skep does not manage it."
+                                    : "Service " + name + " does not exist.")));
         }
         return chosen.stream().distinct().toList();
     }
 
     private static Optional<String> passedOver(ObjectNode service, TaskSpread spread, ResourceState recorded) {
         if (!service.path("Spec").path("Mode").has("Replicated")) {
-            return Optional.of("has no number of replicas to spread");
+            return Optional.of("is skipped because it is not a replicated service");
         }
         if (PausedUpdate.halted(service)) {
-            return Optional.of("is left alone, as its last update did not end well: skep apply mends it");
+            return Optional.of("is skipped because its last update failed. Run `skep apply` to fix it");
         }
         boolean settled = Values.textOf(recorded.outputs(), RespreadService.SETTLED)
                 .filter(spread.fingerprint()::equals)
                 .isPresent();
         return settled
-                ? Optional.of("is unevenly spread, as the swarm placed it when it was rebalanced last")
+                ? Optional.of("is unevenly spread, but the swarm chose this placement in the last rebalance")
                 : Optional.empty();
     }
 

@@ -17,15 +17,15 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Starts the tasks of a service anew where they are unevenly spread, as its update settings say, so that the swarm places them anew, and waits
- * for that. While new tasks run beside the old ones the swarm may miss an even spread by one: then once more, and where it stays uneven, that is
- * noted in the service's outputs and taken for how it is to be.
+ * Forces a rolling update of an unevenly spread service so that the swarm reschedules its tasks, and waits for it to
+ * converge. The swarm can miss an even spread by one task while old and new tasks overlap, so the step retries. If the
+ * spread stays uneven, the step stores it in the service's outputs as accepted.
  *
- * @param spec as it is recorded
+ * @param spec the service's spec in the state
  */
 public record RespreadService(Address address, Entries spec) implements Step {
 
-    /** The output that tells the spread with which nothing more is to be done. */
+    /** The name of the output that holds the fingerprint of an accepted uneven spread. */
     static final String SETTLED = "respread";
 
     private static final Set<String> UNDERWAY = Set.of("updating", "rollback_started");
@@ -38,7 +38,7 @@ public record RespreadService(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Spread the tasks of service " + ObjectNames.docker(address);
+        return "Rebalance the tasks of service " + ObjectNames.docker(address);
     }
 
     @Override
@@ -50,7 +50,7 @@ public record RespreadService(Address address, Entries spec) implements Step {
         TaskSpread now = spread(world);
         for (int round = 1; !now.even() && round <= ROUNDS; round++) {
             if (round > 1) {
-                world.say("service " + ObjectNames.docker(address) + " is still unevenly spread: once more");
+                world.say("service " + ObjectNames.docker(address) + " is still unevenly spread; retrying");
             }
             force(world);
             new ConvergeService(address, spec).run(world);
@@ -59,8 +59,7 @@ public record RespreadService(Address address, Entries spec) implements Step {
         if (now.even()) {
             return Entries.NONE.with(SETTLED, Values.text(""));
         }
-        world.say("service " + ObjectNames.docker(address)
-                + " stays as the swarm places it; what it reserves or publishes may leave it no other place");
+        world.say("service " + ObjectNames.docker(address) + " remains unevenly spread; its reservations or published ports may rule out other nodes");
         return Entries.NONE.with(SETTLED, Values.text(now.fingerprint()));
     }
 
@@ -69,7 +68,7 @@ public record RespreadService(Address address, Entries spec) implements Step {
                 world,
                 manager -> Services.find(manager, ObjectNames.docker(address))
                         .orElseThrow(() -> new RemoteException(
-                                "Service " + ObjectNames.docker(address) + " is not there any more", false)));
+                                "Service " + ObjectNames.docker(address) + " no longer exists", false)));
     }
 
     private TaskSpread spread(ApplyContext world) throws RemoteException, InterruptedException {

@@ -26,14 +26,14 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The services of a live swarm as a topology would ask for them. Changes nothing.
+ * Converts the services of an existing swarm to topology blocks. Makes no changes to the swarm.
  *
- * @param networks what the topology calls networks, by id
- * @param contents outputs of secrets and configs, by kind and what the topology calls them
+ * @param networks the topology's network names, by network ID
+ * @param contents the outputs of secrets and configs, by kind and name in the topology
  */
 public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map<String, Entries>> contents) {
 
-    /** What the swarm and its command line write into services of which nobody said anything. */
+    /** Filters out the values that the swarm and the Docker CLI fill in for unset fields. */
     private static final NonDefaultValues UNUSUAL = new NonDefaultValues(Map.of(
             "restart.delay", Values.text("5s"),
             "stop_grace_period", Values.text("10s"),
@@ -42,12 +42,12 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
 
     private static final Set<String> THE_ENGINES_OWN = Set.of("/TaskTemplate/ForceUpdate", "/TaskTemplate/Runtime");
 
-    /** All there are, whoever made them. */
+    /** Returns all services in the swarm, regardless of who created them. */
     public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/services"));
     }
 
-    /** One of them. */
+    /** Converts one service. */
     public AdoptedResource of(ObjectNode service) {
         Address address =
                 Address.of("service", service.path("Spec").path("Name").asString(""));
@@ -74,7 +74,10 @@ public record ServiceImporter(Map<String, String> networks, Map<ContentKind, Map
         return ServiceDocument.seen(service, like, networks, names);
     }
 
-    /** The digest that an engine added to a tag is nobody's wish; alone it is. */
+    /**
+     * Keeps the digest of an image that has no tag. A digest after a tag is dropped, because the engine added it and
+     * the user did not.
+     */
     private static Entries image(ObjectNode service, Entries seen) {
         String whole = service.path("Spec")
                 .path("TaskTemplate")

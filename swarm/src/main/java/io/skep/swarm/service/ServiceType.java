@@ -41,19 +41,19 @@ import java.util.Optional;
 import java.util.SortedSet;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Kind {@code service}: tasks that the swarm keeps running. */
+/** The resource type {@code service}: a set of tasks that the swarm keeps running. */
 public final class ServiceType implements ResourceType {
 
-    /** The output that holds the engine's id. */
+    /** The name of the output that holds the service ID. */
     static final String ID = "service_id";
 
-    /** The block {@code service "name" { ... }}. */
+    /** Returns the block type for {@code service "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(
                 new ServiceType(), ServiceType::references, ServiceValidator::check, ServiceDocument::settled);
     }
 
-    /** The networks that a spec refers to. */
+    /** Returns the networks that a spec refers to. */
     public static List<Address> networks(Entries spec) {
         return NetworkMapper.needs(spec);
     }
@@ -84,7 +84,7 @@ public final class ServiceType implements ResourceType {
         return Managers.look(window, manager -> look(manager, window, target));
     }
 
-    /** Whether a service is ours: by its marks, or because it is recorded as taken up. */
+    /** Returns whether this state manages a service, either by its ownership labels or because it was imported. */
     public static boolean ours(ReadContext window, ObjectNode service) {
         return OwnerLabels.ours(
                 service.path("Spec").path("Labels"),
@@ -108,7 +108,7 @@ public final class ServiceType implements ResourceType {
                 ID,
                 service.get().path("ID").asString(""));
         return foreign.isPresent()
-                ? new Observed.Foreign("a service " + name + " is there: " + foreign.get())
+                ? new Observed.Foreign("service " + name + " already exists, and " + foreign.get())
                 : new Observed.Present(
                         ServiceDocument.seen(
                                 service.get(),
@@ -133,7 +133,10 @@ public final class ServiceType implements ResourceType {
         return Entries.NONE.with(ID, Values.text(id)).with("name", Values.text(name));
     }
 
-    /** A secret, config or network that is made anew is another object, to which the service is moved. */
+    /**
+     * Returns a difference if a secret, config or network that the service uses is recreated, because the service must
+     * switch to the new object.
+     */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
         String kind = need.address().kind();
@@ -144,7 +147,7 @@ public final class ServiceType implements ResourceType {
                 ? List.of(new Difference(
                         network ? "networks" : kind,
                         Values.text(need.address().toString()),
-                        Values.text(need.address() + ", made anew"),
+                        Values.text(need.address() + " (recreated)"),
                         false))
                 : List.of();
     }

@@ -7,7 +7,9 @@ import io.skep.swarm.image.ImageName;
 import io.skep.swarm.service.placement.Constraint;
 import io.skep.swarm.service.spec.ModeMapper;
 
-/** What a swarm would refuse of a service only in the middle of an apply, told where it is written. */
+/**
+ * Reports service settings that the swarm would reject in the middle of an apply, with their location in the topology.
+ */
 final class ServiceValidator {
 
     private ServiceValidator() {}
@@ -18,8 +20,7 @@ final class ServiceValidator {
             wrong(
                     item,
                     "image",
-                    "\"" + image
-                            + "\" is no name of an image. One looks like \"registry.example.org/shop/web:1.2\", in small letters up to the tag.");
+                    "\"" + image + "\" is not a valid image name. Use a name such as " + "\"registry.example.org/shop/web:1.2\". Everything before the tag must be lowercase.");
         }
         for (Value each : Values.itemsOf(item.body(), "constraints")) {
             if (each instanceof Value.Text(String constraint)
@@ -27,8 +28,7 @@ final class ServiceValidator {
                 wrong(
                         item,
                         "constraints",
-                        "\"" + constraint
-                                + "\" has neither == nor !=. A constraint looks like \"node.role == worker\".");
+                        "\"" + constraint + "\" must contain == or !=, as in \"node.role == worker\".");
             }
         }
     }
@@ -36,7 +36,7 @@ final class ServiceValidator {
     private static void wrong(EvaluatedBlock item, String attribute, String detail) {
         item.problems()
                 .error(
-                        "Wrong " + attribute,
+                        "Invalid " + attribute,
                         item.address() + ": " + detail,
                         item.written().getOrDefault(attribute, item.place()));
     }

@@ -21,10 +21,11 @@ import io.skep.swarm.service.spec.Services;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes a service where it stands; the swarm rolls its tasks over as the update settings say. Scaling is an update too.
- * A service whose last update was paused or rolled back is sent even where nothing differs, as that alone ends that state.
+ * Updates a service in place, which includes scaling it. The swarm replaces the tasks according to the service's update
+ * settings. If the last update was paused or rolled back, the spec is sent even when it is unchanged, because only a
+ * new update clears that status.
  *
- * @param dropped labels and attributes to take away
+ * @param dropped the labels and attributes to remove
  */
 public record UpdateService(Address address, Entries spec, Entries dropped) implements Step {
 
@@ -48,7 +49,7 @@ public record UpdateService(Address address, Entries spec, Entries dropped) impl
             throws RemoteException, InterruptedException {
         String name = ObjectNames.docker(address);
         ObjectNode service = Services.find(manager, name)
-                .orElseThrow(() -> new RemoteException("Service " + name + " is not there any more", false));
+                .orElseThrow(() -> new RemoteException("Service " + name + " no longer exists", false));
         ApiVersionCheck.check(manager, address, ServiceSchema.SCHEMA, wanted);
         ServiceReferences references = ServiceReferences.of(manager, world, wanted);
         String id = service.path("ID").asString("");
@@ -74,7 +75,10 @@ public record UpdateService(Address address, Entries spec, Entries dropped) impl
         return ServiceType.outputs(id, name);
     }
 
-    /** Tasks that an update gave up on are only tried again when their template changes. */
+    /**
+     * Forces an update if the last one was paused and the spec is unchanged. The swarm retries those tasks only when
+     * their template changes.
+     */
     private static ObjectNode retried(ObjectNode service, ObjectNode spec) {
         return PausedUpdate.halfway(service) && EngineJson.same(spec, service.path("Spec")) ? PausedUpdate.forced(spec) : spec;
     }

@@ -1,4 +1,7 @@
-/** Services: their documents, their convergence, and whether what they publish is carried. */
+/**
+ * The {@code service} resource type: validating, creating, updating, importing, rebalancing and removing swarm
+ * services.
+ */
 @NullMarked
 package io.skep.swarm.service;
 

@@ -8,12 +8,12 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
 
-/** When certificates end; pure. */
+/** Reads the expiry time of certificates. Has no side effects. */
 final class CertificateExpiry {
 
     private CertificateExpiry() {}
 
-    /** The end of the first certificate in a PEM file; empty where there is none. */
+    /** Returns the expiry time of the first certificate in PEM data, or empty if there is no valid certificate. */
     static Optional<Instant> end(byte[] pem) {
         try {
             return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem))

@@ -5,16 +5,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A node as the managers tell of it.
+ * The status of a node, as reported by the managers.
  *
- * @param host the host it is on; empty for a node that skep does not know
- * @param manager whether it is a manager
- * @param reachable whether its Raft answers; true for a worker
- * @param state {@code ready down unknown disconnected}
- * @param availability {@code active pause drain}
- * @param engine the version of its engine
- * @param trouble what its own engine says is wrong where the managers do not hear of it, else empty
- * @param certificateEnds when the certificate it proves itself with ends; empty where the host does not tell
+ * @param host the node's host, or empty if the node is not in the state
+ * @param manager whether the node is a manager
+ * @param reachable whether the node is reachable as a Raft member; always true for a worker
+ * @param state one of {@code ready down unknown disconnected}
+ * @param availability one of {@code active pause drain}
+ * @param engine the engine version
+ * @param trouble the error that the node's own engine reports while the node is not ready, or an empty string
+ * @param certificateEnds the expiry time of the node's certificate, or empty if it could not be read from the host
  */
 public record NodeStatus(
         String id,
@@ -30,7 +30,7 @@ public record NodeStatus(
         String trouble,
         Optional<Instant> certificateEnds) {
 
-    /** The topology's name for its host, since hostnames need not be unique; else the hostname. */
+    /** Returns the host's name in the topology, because hostnames need not be unique. Falls back to the hostname. */
     public String name() {
         return host.map(Address::label).orElse(hostname);
     }

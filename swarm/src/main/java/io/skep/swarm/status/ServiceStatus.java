@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A service and its tasks at one moment.
+ * The status of a service and its tasks at one moment.
  *
- * @param ours whether this state made it or took it up
- * @param mode {@code replicated global replicated-job global-job}
- * @param running tasks that run; of a job those that are complete
- * @param wanted tasks that are to
- * @param update how its last update ended or goes on, in the engine's word; empty for none
+ * @param ours whether this state manages the service
+ * @param mode one of {@code replicated global replicated-job global-job}
+ * @param running the number of running tasks or, for a job, of completed tasks
+ * @param wanted the desired number of tasks
+ * @param update the engine's state for the current or last update, or an empty string if there is none
  */
 public record ServiceStatus(
         String name,
@@ -22,12 +22,12 @@ public record ServiceStatus(
         String image,
         TaskFailures failures) {
 
-    /** Whether it is as it is to be. */
+    /** Returns whether the service has at least the desired number of tasks. */
     public boolean whole() {
         return running >= wanted;
     }
 
-    /** What is wrong with it, in sentences that name it; empty if it is healthy. */
+    /** Returns one message per problem, each naming the service. The list is empty if the service is healthy. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         if (!whole()) {

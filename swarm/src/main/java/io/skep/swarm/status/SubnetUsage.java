@@ -1,9 +1,9 @@
 package io.skep.swarm.status;
 
 /**
- * How full a subnet of a network is.
+ * The address usage of one subnet of a network.
  *
- * @param used addresses that tasks, services and the nodes' own ends have
- * @param capacity addresses there are
+ * @param used the number of addresses held by tasks, services and the nodes' own endpoints
+ * @param capacity the number of usable addresses
  */
 public record SubnetUsage(String network, String subnet, long used, long capacity) {}

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a manager tells of its swarm at one moment.
+ * The status of a swarm at one moment, as reported by a manager.
  *
- * @param through the host that was asked
- * @param authorityEnds when the certificate of the swarm's own authority ends
+ * @param through the name of the manager host that was queried
+ * @param authorityEnds the expiry time of the swarm's root CA certificate
  */
 public record SwarmStatus(
         String id,
@@ -23,12 +23,12 @@ public record SwarmStatus(
         subnets = List.copyOf(subnets);
     }
 
-    /** How many managers there are. */
+    /** Returns the number of managers. */
     public long managers() {
         return nodes.stream().filter(NodeStatus::manager).count();
     }
 
-    /** How many of them answer. */
+    /** Returns the number of reachable managers. */
     public long reachable() {
         return nodes.stream()
                 .filter(NodeStatus::manager)
@@ -36,7 +36,9 @@ public record SwarmStatus(
                 .count();
     }
 
-    /** How many more managers may fail while the others still are a majority; negative where they are none now. */
+    /**
+     * Returns how many more managers can fail without losing quorum. The result is negative if quorum is already lost.
+     */
     public long margin() {
         return reachable() - (managers() / 2 + 1);
     }

@@ -19,12 +19,12 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks a manager, and each host for its certificate, how it stands with the swarm. Changes nothing. */
+/** Reads the swarm's status from a manager, and each node's certificate from its host. Makes no changes. */
 public final class SwarmStatusReader {
 
     private SwarmStatusReader() {}
 
-    /** What there is to tell; empty where there is no swarm. Fails where there is one and no manager of it answers. */
+    /** Returns the status, or empty if there is no swarm. Fails if the swarm exists but no manager responds. */
     public static Optional<SwarmStatus> of(ReadContext window) throws RemoteException, InterruptedException {
         return switch (Managers.find(window)) {
             case Managers.Found.Gone() -> Optional.empty();
@@ -95,7 +95,10 @@ public final class SwarmStatusReader {
         }
     }
 
-    /** A host that does not answer has been told of by its node's state. */
+    /**
+     * Returns the expiry time of a node's certificate. An unreachable host yields empty, because its node's state
+     * already shows the problem.
+     */
     private static Optional<Instant> certificate(ReadContext window, Address host) throws InterruptedException {
         try {
             String root =

@@ -4,7 +4,7 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How many tasks a service has and is to have, from its mode and its tasks; pure. */
+/** Computes a service's actual and desired task counts from its mode and its tasks. Has no side effects. */
 final class TaskCounts {
 
     private TaskCounts() {}
@@ -26,7 +26,10 @@ final class TaskCounts {
                 .count();
     }
 
-    /** One on every node means as many as the swarm itself wants to run. */
+    /**
+     * Returns the desired task count. For a global service, this is the number of tasks that the swarm itself wants to
+     * run.
+     */
     static long wanted(JsonNode mode, List<ObjectNode> tasks) {
         return switch (mode(mode)) {
             case "replicated" -> mode.path("Replicated").path("Replicas").asLong(1);
@@ -38,7 +41,10 @@ final class TaskCounts {
         };
     }
 
-    /** The replacement of a failed task is "ready" until the restart delay is over. During an update it is so beside the running task. */
+    /**
+     * Counts the slots of a global service. A failed task's replacement has the desired state "ready" until the restart
+     * delay ends. During an update, a "ready" task shares its node with the running task and is not counted again.
+     */
     private static long globalSlots(List<ObjectNode> tasks) {
         List<String> running = nodesOf(tasks, "running");
         return running.size()

@@ -12,10 +12,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The failures that a service has not yet recovered from. A task that keeps crashing is running most of the time, so counting running tasks misses it.
+ * The failures that a service has not yet recovered from. A task that keeps crashing is running most of the time, so
+ * counting running tasks misses it.
  *
- * @param count how many tasks failed
- * @param lastError of the task that failed last
+ * @param count the number of failed tasks
+ * @param lastError the error of the task that failed last
  */
 public record TaskFailures(int count, String lastError) {
     public static final TaskFailures NONE = new TaskFailures(0, "");
@@ -23,7 +24,11 @@ public record TaskFailures(int count, String lastError) {
     /** A slot has recovered once it has gone this long without a failure, and twice as long as its failed tasks lasted. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
-    /** @param tasks all tasks of one service, including its history */
+    /**
+     * Finds the unrecovered failures of a service.
+     *
+     * @param tasks all tasks of the service, including its history
+     */
     static TaskFailures of(List<ObjectNode> tasks, Instant now) {
         Map<String, List<ObjectNode>> slots = tasks.stream()
                 .sorted(Comparator.comparing((ObjectNode task) -> time(task.path("CreatedAt"))))
@@ -39,7 +44,10 @@ public record TaskFailures(int count, String lastError) {
         return new TaskFailures(failed.size(), error.isEmpty() ? "the task exited with code 0" : error);
     }
 
-    /** The unbroken run of failures that ends a slot's history, unless the slot has recovered since. An update starts a new history. */
+    /**
+     * Returns the consecutive failures at the end of a slot's history, unless the slot has since recovered. An update
+     * starts a new history.
+     */
     private static List<ObjectNode> unrecovered(List<ObjectNode> slot, Instant now) {
         JsonNode spec = slot.getLast().path("Spec");
         List<ObjectNode> failed = slot.reversed().stream()
@@ -55,7 +63,7 @@ public record TaskFailures(int count, String lastError) {
         return !failed.isEmpty() && now.isBefore(ended(failed.getFirst()).plus(quiet)) ? failed : List.of();
     }
 
-    /** A task that exits with 0 counts only where it is meant to run forever. */
+    /** Returns whether a task crashed. An exit code of 0 counts only if the task is meant to run forever. */
     private static boolean crashed(JsonNode task) {
         boolean forever = !task.has("JobIteration")
                 && Set.of("", "any")

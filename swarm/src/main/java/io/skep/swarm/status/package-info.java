@@ -1,4 +1,4 @@
-/** How it stands with a swarm: nodes, quorum, services, addresses, certificates; read-only. */
+/** Reads the health of a swarm: nodes, quorum, services, address usage and certificates. Makes no changes. */
 @NullMarked
 package io.skep.swarm.status;
 

@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A command in a container that runs, as {@code docker exec}: without a terminal and without input. Whatever breaks, it goes on in the
- * container until it ends by itself.
+ * Runs a command in a running container like {@code docker exec}, without a TTY or standard input. If skep or the
+ * connection fails, the command keeps running in the container until it exits.
  *
- * @param words as they are, with no shell between
+ * @param words the command and its arguments, which are not interpreted by a shell
  */
 public record ContainerCommand(String container, List<String> words) {
 
@@ -26,7 +26,10 @@ public record ContainerCommand(String container, List<String> words) {
         words = List.copyOf(words);
     }
 
-    /** Runs it on the engine that has the container, telling each line as it comes; gives its exit status. */
+    /**
+     * Runs the command on the engine that hosts the container, passes on each output line as it arrives, and returns
+     * the exit code.
+     */
     public int run(EngineApi engine, BiConsumer<MultiplexedStream.Channel, String> lines)
             throws RemoteException, InterruptedException {
         ObjectNode asked = EngineJson.object().put("AttachStdout", true).put("AttachStderr", true);
@@ -44,7 +47,7 @@ public record ContainerCommand(String container, List<String> words) {
         }
         ObjectNode ended = engine.object(ApiPath.to("/exec", id, "json"));
         if (ended.path("Running").asBoolean(false)) {
-            throw RemoteException.stillOpen(engine.host() + ": the command still runs, but tells nothing more");
+            throw RemoteException.stillOpen(engine.host() + ": the output stream ended, but the command is still running");
         }
         return ended.path("ExitCode").asInt(0);
     }

@@ -13,17 +13,17 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Which tasks somebody means who names services and hosts: those of the services, on the hosts; where no service or no host is named, of
- * all and on all.
- */
+/** Selects the tasks of the given services on the given hosts. An empty set matches all services or all hosts. */
 public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
     public TaskFilter {
         services = Collections.unmodifiableSortedSet(new TreeSet<>(services));
         hosts = Collections.unmodifiableSortedSet(new TreeSet<>(hosts));
     }
 
-    /** Understands what was typed: a name or an address, {@code web}, {@code service.web}, {@code host.worker["delta"]}. */
+    /**
+     * Parses command-line arguments. Each is a name or an address, such as {@code web}, {@code service.web} or {@code
+     * host.worker["delta"]}.
+     */
     public static TaskFilter of(TaskListing survey, ReadContext window, Collection<String> words) {
         SortedSet<String> services = new TreeSet<>();
         SortedSet<Address> hosts = new TreeSet<>();
@@ -39,7 +39,7 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
         return new TaskFilter(services, hosts);
     }
 
-    /** The service that is meant: by its name in the swarm, else by its address. */
+    /** Finds a service by its name in the swarm or, failing that, by its address. */
     public static Optional<String> service(Collection<String> services, String word) {
         if (services.contains(word)) {
             return Optional.of(word);
@@ -50,12 +50,10 @@ public record TaskFilter(SortedSet<String> services, SortedSet<Address> hosts) {
     }
 
     private static UserError neither(String word, Collection<String> services, Collection<Address> hosts) {
-        return new UserError("No service and no host is called " + word + ". Services: "
-                + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: "
-                + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
+        return new UserError("No service or host is named " + word + ". Services: " + (services.isEmpty() ? "none" : String.join(", ", services)) + ". Hosts: " + hosts.stream().map(Address::toString).collect(Collectors.joining(", ")) + ".");
     }
 
-    /** Those of the tasks that are meant. */
+    /** Returns the tasks that match this filter. */
     public List<TaskInfo> among(List<TaskInfo> tasks) {
         return tasks.stream()
                 .filter(task -> services.isEmpty() || services.contains(task.service()))

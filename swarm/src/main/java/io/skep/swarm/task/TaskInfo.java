@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A task as the managers tell of it.
+ * A task, as reported by the managers.
  *
  * @param service the name of its service
- * @param slot which of the service's places it fills; 0 for one of a global service
- * @param node the name of its node, empty where it has none yet
- * @param host the host that node is on; empty where skep does not know it
- * @param state {@code new pending ... running complete failed rejected shutdown}
- * @param desired what the swarm wants of it
- * @param since when it came into that state; empty where the swarm does not say
- * @param error the engine's own words, empty where all is well
- * @param container the id of its container, empty where there is none
+ * @param slot the slot number, or 0 for a task of a global service
+ * @param node the hostname of its node, or an empty string if it is not assigned yet
+ * @param host the node's host, or empty if the node is not in the state
+ * @param state the current state: {@code new pending ... running complete failed rejected shutdown}
+ * @param desired the desired state
+ * @param since the time it entered its current state, or empty if the swarm does not report it
+ * @param error the engine's error message, or an empty string
+ * @param container the container ID, or an empty string if there is no container
  */
 public record TaskInfo(
         String id,
@@ -34,17 +34,17 @@ public record TaskInfo(
     private static final Set<String> OVER = Set.of("shutdown", "remove");
     private static final Set<String> BROKEN = Set.of("failed", "rejected", "orphaned");
 
-    /** {@code web.2}; of a global service {@code web.delta}. */
+    /** Returns the task's name, such as {@code web.2}, or {@code web.delta} for a global service. */
     public String name() {
         return service + "." + (slot > 0 ? Long.toString(slot) : where());
     }
 
-    /** The host's name, or its node's where skep does not know the host. */
+    /** Returns the host's name, or the node's hostname if the host is unknown. */
     public String where() {
         return host.map(Address::label).orElse(node);
     }
 
-    /** What it fills: two tasks of one place come one after the other. */
+    /** Returns a key for the task's slot. Tasks with the same key replace one another. */
     public String place() {
         return service + "." + (slot > 0 ? Long.toString(slot) : node);
     }
@@ -53,12 +53,12 @@ public record TaskInfo(
         return state.equals("running");
     }
 
-    /** Whether it has ended, or will as soon as it can, and nothing of it is to be expected. */
+    /** Returns whether the task is not running and the swarm wants it shut down or removed. */
     public boolean over() {
         return OVER.contains(desired) && !running();
     }
 
-    /** Whether it failed or could not be started. */
+    /** Returns whether the task failed, was rejected or was orphaned. */
     public boolean broken() {
         return BROKEN.contains(state);
     }

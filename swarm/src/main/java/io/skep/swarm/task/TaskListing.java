@@ -23,10 +23,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * All tasks that the managers remember, and the services they are of.
+ * All tasks known to the managers, including task history, and the names of all services.
  *
- * @param services names of all services, in order
- * @param tasks by service and place, the newest of each place first
+ * @param services the sorted service names
+ * @param tasks the tasks sorted by service and slot, newest first within each slot
  */
 public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     public TaskListing {
@@ -34,7 +34,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
         tasks = List.copyOf(tasks);
     }
 
-    /** Asks a manager; fails where none answers. Empty where there is no swarm. */
+    /** Reads the tasks from any manager, or returns empty if there is no swarm. Fails if no manager responds. */
     public static Optional<TaskListing> of(ReadContext window) throws RemoteException, InterruptedException {
         return switch (Managers.find(window)) {
             case Managers.Found.Gone() -> Optional.empty();
@@ -43,7 +43,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
         };
     }
 
-    /** Asks this manager. */
+    /** Reads the tasks from the given manager. */
     public static TaskListing of(ReadContext window, EngineReader manager) throws RemoteException, InterruptedException {
         SortedMap<String, String> services = new TreeMap<>();
         for (ObjectNode service : manager.list(ApiPath.to("/services"))) {
@@ -70,7 +70,7 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
         return new TaskListing(services.values().stream().sorted().toList(), tasks);
     }
 
-    /** The hosts that skep brought into the swarm, by the ids of their nodes. */
+    /** Returns the hosts that skep joined to the swarm, by node ID. */
     private static Map<String, Address> hosts(ReadContext window) {
         Map<String, Address> hosts = new TreeMap<>();
         window.outputs("node")
@@ -107,7 +107,8 @@ public record TaskListing(List<String> services, List<TaskInfo> tasks) {
     }
 
     /**
-     * What matters now: the tasks that are not over, and where none of a place runs, the newest that broke there, which tells why.
+     * Returns the unfinished tasks. For each slot without a running task, also returns its newest failed task, which
+     * shows the cause.
      */
     public List<TaskInfo> present() {
         Set<String> told = tasks.stream()

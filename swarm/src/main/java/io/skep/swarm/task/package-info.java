@@ -1,4 +1,4 @@
-/** The tasks of a swarm: where each is and how it fares, and commands in their containers. */
+/** Lists and filters the tasks of a swarm, and runs commands in their containers. */
 @NullMarked
 package io.skep.swarm.task;
 

@@ -12,7 +12,7 @@ import io.skep.swarm.engineapi.ApiVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an engine is too old for is told before it is sent. */
+/** Tests that attributes an engine is too old to support are reported before the spec is sent. */
 class ApiVersionCheckTest {
 
     private static final Type NAMES = new Type.ListOf(new Type.Text(), false);
@@ -33,17 +33,17 @@ class ApiVersionCheckTest {
             .with("old", Values.bool(true));
 
     @Test
-    void what_is_said_and_not_known_yet_is_told_and_what_is_as_ever_is_not() {
+    void reports_unsupported_attributes_unless_they_have_their_default_value() {
         assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.40"), SCHEMA, SPEC))
-                .containsExactly("add needs an engine that speaks API 1.41; this one speaks 1.40");
+                .containsExactly("add requires Engine API 1.41, but this engine supports only 1.40");
         assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.41"), SCHEMA, SPEC)).isEmpty();
     }
 
     @Test
-    void what_stands_in_repeated_blocks_counts() {
+    void checks_attributes_in_repeated_blocks() {
         Value mounts = new Value.Items(List.of(Entries.NONE, Entries.NONE.with("part", Values.text("a"))));
 
         assertThat(ApiVersionCheck.unknownTo(ApiVersion.parse("1.44"), SCHEMA, SPEC.with("mount", mounts)))
-                .containsExactly("mount.part needs an engine that speaks API 1.45; this one speaks 1.44");
+                .containsExactly("mount.part requires Engine API 1.45, but this engine supports only 1.44");
     }
 }

@@ -29,19 +29,19 @@ class DocumentTest {
         "250us, 250000, 250us",
         "1m30s5ms, 90005000000, 1m30s5ms"
     })
-    void a_duration_means_nanoseconds_and_has_one_spelling(String text, long nanos, String spelled) {
+    void parses_and_formats_durations(String text, long nanos, String spelled) {
         assertThat(Durations.parse(text).toNanos()).isEqualTo(nanos);
         assertThat(Durations.text(nanos)).isEqualTo(spelled);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "10", "s", "10 s", "10sx", "-1s"})
-    void what_is_no_duration_is_refused(String text) {
+    void rejects_an_invalid_duration(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> Durations.parse(text));
     }
 
     @Test
-    void an_instance_has_its_key_in_its_name() {
+    void includes_the_instance_key_in_object_names() {
         assertThat(ObjectNames.docker(Address.of("service", "web"))).isEqualTo("web");
         assertThat(ObjectNames.docker(Address.each("service", "web", "eu"))).isEqualTo("web-eu");
         assertThat(ObjectNames.docker(Address.counted("service", "web", 2))).isEqualTo("web-2");
@@ -51,24 +51,24 @@ class DocumentTest {
     }
 
     @Test
-    void an_object_is_ours_by_the_lineage_in_its_labels() {
+    void determines_ownership_from_the_lineage_label() {
         assertThat(OwnerLabels.foreign(
                         EngineJson.parse("{\"io.skep.lineage\":\"3f0c6f3e-0000-4000-8000-000000000001\"}"), Fleet.OURS))
                 .isEmpty();
-        assertThat(OwnerLabels.foreign(EngineJson.parse("{}"), Fleet.OURS)).contains("skep did not make it");
+        assertThat(OwnerLabels.foreign(EngineJson.parse("{}"), Fleet.OURS)).contains("it was not created by skep");
         assertThat(OwnerLabels.foreign(
                         EngineJson.parse("{\"io.skep.lineage\":\"x\",\"io.skep.topology\":\"theirs\"}"), Fleet.OURS))
-                .contains("it belongs to the topology \"theirs\" of another state");
+                .contains("it belongs to topology \"theirs\" in a different state");
     }
 
     @Test
-    void our_marks_are_no_labels_of_the_user() {
+    void excludes_ownership_labels_from_user_labels() {
         assertThat(OwnerLabels.seen(EngineJson.parse("{\"io.skep.address\":\"service.web\",\"team\":\"blue\"}")))
                 .isEqualTo(Values.textEntries(Map.of("team", "blue")));
     }
 
     @Test
-    void labels_to_drop_are_read_from_the_differences() {
+    void derives_removed_labels_from_the_differences() {
         List<Difference> differences = List.of(
                 new Difference("labels[\"a.b\"]", Values.text("1"), Value.NOTHING, false),
                 new Difference("labels[\"with \\\"quotes\\\"\"]", Values.text("1"), Value.NOTHING, false),

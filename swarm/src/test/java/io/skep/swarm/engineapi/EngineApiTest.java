@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineApiTest {
 
     @Test
-    void a_request_is_written_as_http_with_the_version_of_the_engine() throws Exception {
+    void writes_an_http_request_with_the_engine_api_version() throws Exception {
         Wire wire = new Wire().answering(Wire.PING, Wire.json(201, "{\"Id\":\"x\"}"));
         EngineApi engine = new EngineApi("a", wire);
         assertThat(engine.post(ApiPath.to("/networks/create"), EngineJson.object().put("Name", "späte"))
@@ -32,7 +32,7 @@ class EngineApiTest {
     }
 
     @Test
-    void the_version_is_asked_for_once() throws Exception {
+    void negotiates_the_version_once() throws Exception {
         Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "{}"), Wire.json(200, "{}"));
         EngineReader engine = new EngineReader("a", wire);
         engine.get(ApiPath.to("/info"));
@@ -41,7 +41,7 @@ class EngineApiTest {
     }
 
     @Test
-    void what_an_engine_tells_of_itself_tells_its_version_too() throws Exception {
+    void takes_the_version_from_the_info_response() throws Exception {
         String info = "HTTP/1.1 200 OK\r\nApi-Version: 1.44\r\nContent-Length: 2\r\n\r\n{}";
         Wire wire = new Wire().answering(info, Wire.json(200, "{}"), Wire.json(200, "{}"));
         EngineReader engine = new EngineReader("a", wire);
@@ -54,20 +54,20 @@ class EngineApiTest {
     }
 
     @Test
-    void an_engine_too_old_to_talk_to_is_named_whatever_is_asked_first() {
+    void rejects_an_old_engine_when_info_is_the_first_request() {
         Wire wire = new Wire().answering(Wire.json(200, "{}").replace("Content-Type", "Api-Version: 1.24\r\nX"));
         assertThatThrownBy(() -> new EngineReader("bravo", wire).info())
-                .hasMessageContaining("bravo: its engine speaks API 1.24, skep needs at least 1.40");
+                .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
 
     @ParameterizedTest
     @CsvSource({"1.41, 1.41", "1.44, 1.44", "1.51, 1.51", "1.99, 1.51", "2.0, 1.51"})
-    void the_older_of_both_versions_is_spoken(String theirs, String spoken) {
+    void negotiates_the_older_of_the_two_versions(String theirs, String spoken) {
         assertThat(ApiVersion.parse(theirs).spokenByBoth()).hasToString(spoken);
     }
 
     @Test
-    void only_a_stream_that_may_wait_is_given_a_thread_of_its_own() throws Exception {
+    void starts_a_thread_only_for_a_stream_that_can_block() throws Exception {
         Wire waiting = new Wire().answering(Wire.PING, Wire.json(200, "{}"));
         Wire atOnce = new Wire().answering(Wire.PING, Wire.json(200, "{}")).neverWaiting();
         new EngineReader("a", waiting).get(ApiPath.to("/x"));
@@ -77,14 +77,14 @@ class EngineApiTest {
     }
 
     @Test
-    void an_engine_too_old_to_talk_to_is_named() {
+    void rejects_an_old_engine() {
         Wire wire = new Wire().answering(Wire.PING.replace("1.41", "1.24"));
         assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
-                .hasMessageContaining("bravo: its engine speaks API 1.24, skep needs at least 1.40");
+                .hasMessageContaining("bravo: the engine supports API 1.24, but skep requires at least 1.40");
     }
 
     @Test
-    void an_answer_in_chunks_is_put_together() throws Exception {
+    void decodes_a_chunked_response() throws Exception {
         Wire wire = new Wire()
                 .answering(
                         Wire.PING,
@@ -104,17 +104,17 @@ class EngineApiTest {
                 "",
                 "SSH-2.0-OpenSSH_9.2\r\n\r\n",
             })
-    void an_answer_that_is_broken_is_an_error_that_may_pass(String answer) {
+    void treats_a_malformed_response_as_retryable(String answer) {
         Wire wire = new Wire().answering(Wire.PING, answer);
         assertThatThrownBy(() -> new EngineReader("bravo", wire).get(ApiPath.to("/info")))
                 .isInstanceOfSatisfying(
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isTrue())
-                .hasMessageContaining("bravo: talking to the engine failed at GET /v1.41/info");
+                .hasMessageContaining("bravo: Engine API request GET /v1.41/info failed");
     }
 
     @Test
-    void a_head_without_end_is_given_up() {
+    void rejects_oversized_headers() {
         Wire wire = new Wire().answering("HTTP/1.1 200 OK\r\nX: " + "y".repeat(70_000));
         assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/info")))
                 .hasMessageContaining("longer than 65536");
@@ -128,11 +128,11 @@ class EngineApiTest {
                     assertThat(error.status()).isEqualTo(400);
                     assertThat(error.retryable()).isFalse();
                 })
-                .hasMessage("bravo: invalid mount config (POST /v1.41/services/create answered 400)");
+                .hasMessage("bravo: invalid mount config (POST /v1.41/services/create returned 400)");
     }
 
     @Test
-    void a_swarm_without_a_leader_is_an_error_that_may_pass() {
+    void treats_a_missing_leader_as_retryable() {
         Wire wire = new Wire()
                 .answering(
                         Wire.PING,
@@ -146,7 +146,7 @@ class EngineApiTest {
     }
 
     @Test
-    void what_is_not_there_is_empty_and_deleting_it_is_fine() throws Exception {
+    void tolerates_404_on_find_and_delete() throws Exception {
         Wire wire = new Wire()
                 .answering(
                         Wire.PING,
@@ -158,7 +158,7 @@ class EngineApiTest {
     }
 
     @Test
-    void an_update_out_of_sequence_is_read_and_patched_again() throws Exception {
+    void retries_an_update_that_is_out_of_sequence() throws Exception {
         Wire wire = new Wire()
                 .answering(
                         Wire.PING,
@@ -187,7 +187,7 @@ class EngineApiTest {
     }
 
     @Test
-    void a_stream_of_lines_is_read_until_enough_is_known() throws Exception {
+    void stops_following_a_stream_when_the_handler_returns_false() throws Exception {
         String events = "{\"n\":1}\n{\"n\":2}\n{\"n\":3}\n";
         Wire wire = new Wire()
                 .answering(
@@ -203,32 +203,32 @@ class EngineApiTest {
     }
 
     @Test
-    void an_engine_that_never_answers_is_given_up() {
+    void times_out_when_the_engine_never_responds() {
         Wire wire = new Wire().answering(Wire.PING).hanging();
         EngineReader engine = new EngineReader("bravo", wire);
         assertThatThrownBy(() -> engine.follow(ApiPath.to("/events"), Duration.ofMillis(50), _ -> true))
-                .hasMessageContaining("bravo: the engine did not answer GET /v1.41/events within");
+                .hasMessageContaining("bravo: the engine did not respond to GET /v1.41/events within");
     }
 
     @Test
-    void a_route_escapes_names_and_filters() {
+    void url_encodes_path_segments_and_filters() {
         assertThat(ApiPath.to("/services", "a b/c").with("x", "1&2")).hasToString("/services/a%20b%2Fc?x=1%262");
         assertThat(ApiPath.to("/tasks").filtered(Map.of("node", List.of("n1"))))
                 .hasToString("/tasks?filters=%7B%22node%22%3A%5B%22n1%22%5D%7D");
     }
 
     @Test
-    void a_document_that_is_no_json_is_not_quoted() {
+    void does_not_quote_invalid_json_in_errors() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EngineJson.parse("SWMTKN-1-secret"))
                 .withMessage("not a JSON document");
         Wire wire = new Wire().answering(Wire.PING, Wire.json(200, "SWMTKN-1-secret"));
         assertThatThrownBy(() -> new EngineReader("a", wire).get(ApiPath.to("/swarm")))
-                .hasMessage("a: the engine's answer to GET /v1.41/swarm is not JSON");
+                .hasMessage("a: the engine's response to GET /v1.41/swarm is not JSON");
     }
 
     @Test
-    void a_connection_that_is_refused_says_so() {
+    void reports_a_refused_connection() {
         assertThatThrownBy(() -> new EngineReader("a", new Wire()).get(ApiPath.to("/info")))
                 .hasMessage("a: connection refused");
     }

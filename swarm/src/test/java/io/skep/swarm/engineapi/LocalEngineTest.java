@@ -25,14 +25,14 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The client against the engine of this machine: one network comes and goes. */
+/** Tests the client against the local Docker Engine by creating and deleting a network. */
 @Tag("lab")
 class LocalEngineTest {
 
     private static final String NAME = "skep-swarm-local-test";
 
     @Test
-    void a_network_comes_and_goes_and_the_engine_tells_of_it() throws Exception {
+    void creates_and_deletes_a_network_and_receives_its_events() throws Exception {
         EngineApi engine = new EngineApi("localhost", new Local());
         engine.delete(ApiPath.to("/networks", NAME));
         Instant before = Instant.now().minusSeconds(1);

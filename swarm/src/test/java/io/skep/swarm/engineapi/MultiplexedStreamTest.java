@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is printed, as an engine sends it in frames. */
+/** Tests the parsing of the engine's multiplexed output stream. */
 class MultiplexedStreamTest {
 
     private final List<String> lines = new ArrayList<>();
     private final LineAssembler printed = new LineAssembler((channel, text) -> lines.add(channel + " " + text));
 
     @Test
-    void frames_of_two_outputs_become_lines_wherever_they_are_cut() throws IOException {
+    void assembles_lines_per_channel_regardless_of_frame_boundaries() throws IOException {
         byte[] letter = "é\n".getBytes(StandardCharsets.UTF_8);
 
         read(joined(
@@ -36,7 +36,7 @@ class MultiplexedStreamTest {
     }
 
     @Test
-    void bytes_that_trickle_in_are_the_same() throws IOException {
+    void reads_frames_that_arrive_byte_by_byte() throws IOException {
         byte[] all = joined(frame(1, bytes("hello\n")), frame(1, bytes("")), frame(2, bytes("world\n")));
         InputStream trickling = new ByteArrayInputStream(all) {
             @Override
@@ -51,7 +51,7 @@ class MultiplexedStreamTest {
     }
 
     @Test
-    void a_stream_that_ends_within_a_frame_tells_what_came_and_fails() {
+    void emits_partial_output_and_fails_on_a_truncated_frame() {
         byte[] all = joined(frame(1, bytes("whole\n")), frame(1, bytes("half of it")));
         byte[] cut = java.util.Arrays.copyOf(all, all.length - 6);
 
@@ -62,7 +62,7 @@ class MultiplexedStreamTest {
     }
 
     @Test
-    void what_is_no_frame_and_one_of_a_mad_size_are_refused() {
+    void rejects_invalid_and_oversized_frames() {
         assertThatThrownBy(() -> read(bytes("HTTP/1.1 200 OK"))).isInstanceOf(ProtocolException.class);
         assertThatThrownBy(() -> read(new byte[] {1, 0, 0, 0, (byte) 0xff, 0, 0, 0}))
                 .isInstanceOf(ProtocolException.class)
@@ -71,7 +71,7 @@ class MultiplexedStreamTest {
     }
 
     @Test
-    void a_terminal_has_no_frames() throws IOException {
+    void reads_tty_output_without_frames() throws IOException {
         MultiplexedStream.readTerminal(new ByteArrayInputStream(bytes("a\r\nb")), printed);
         printed.end();
 

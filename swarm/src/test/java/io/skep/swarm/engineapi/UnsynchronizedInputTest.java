@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class UnsynchronizedInputTest {
 
     @Test
-    void letters_and_parts_are_read_in_their_order() throws IOException {
+    void preserves_order_across_single_byte_and_bulk_reads() throws IOException {
         byte[] all = new byte[10_000];
         new Random(1).nextBytes(all);
         InputStream in = new UnsynchronizedInput(new ByteArrayInputStream(all));
@@ -26,13 +26,13 @@ class UnsynchronizedInputTest {
     }
 
     @Test
-    void what_has_arrived_is_given_without_waiting_for_more() throws IOException {
+    void returns_available_bytes_without_waiting_for_more() throws IOException {
         InputStream trickle = new InputStream() {
             private int count;
 
             @Override
             public int read() {
-                throw new AssertionError("not letter by letter");
+                throw new AssertionError("unexpected single-byte read");
             }
 
             @Override

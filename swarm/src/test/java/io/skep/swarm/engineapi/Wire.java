@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A host whose socket answers with prepared bytes, one answer a connection; remembers what it was sent. */
+/** A fake connection whose socket returns one scripted response per stream and records the requests it receives. */
 final class Wire implements Connection {
 
     static final String PING = "HTTP/1.1 200 OK\r\nApi-Version: 1.41\r\nContent-Length: 2\r\n\r\nOK";
@@ -40,7 +40,7 @@ final class Wire implements Connection {
         return this;
     }
 
-    /** One more answer that never comes. */
+    /** Queues a response that never arrives. */
     Wire hanging() {
         try {
             PipedInputStream never = new PipedInputStream();
@@ -52,13 +52,13 @@ final class Wire implements Connection {
         return this;
     }
 
-    /** From now on its streams say that they never wait. */
+    /** Makes the streams report that they never block. */
     Wire neverWaiting() {
         neverWaits = true;
         return this;
     }
 
-    /** The threads that talked to it. */
+    /** Returns the threads that wrote requests. */
     List<Thread> talkers() {
         return talkers;
     }

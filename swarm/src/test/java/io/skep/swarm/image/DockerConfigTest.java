@@ -24,7 +24,7 @@ class DockerConfigTest {
     private Path folder;
 
     @Test
-    void a_login_that_docker_login_wrote_is_found_under_its_server() throws Exception {
+    void finds_credentials_stored_by_docker_login() throws Exception {
         RegistryCredentials login = written("{\"auths\":{\"%s\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:pass:word")))
                 .orElseThrow();
 
@@ -34,13 +34,13 @@ class DockerConfigTest {
     }
 
     @Test
-    void an_old_login_is_kept_under_a_whole_address() throws Exception {
+    void finds_credentials_stored_under_a_full_url() throws Exception {
         assertThat(written("{\"auths\":{\"https://%s/v1/\":{\"auth\":\"%s\"}}}".formatted(SHOP, base64("ann:x"))))
                 .isPresent();
     }
 
     @Test
-    void the_very_server_counts_before_others_of_its_host_and_empty_entries_do_not() throws Exception {
+    void prefers_the_exact_server_and_skips_empty_entries() throws Exception {
         String old = "\"https://%s/v1/\":{\"auth\":\"%s\"}".formatted(SHOP, base64("old:x"));
         String exact = "\"%s\":{\"auth\":\"%s\"}".formatted(SHOP, base64("ann:x"));
 
@@ -55,7 +55,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void a_token_stands_for_name_and_password() throws Exception {
+    void reads_an_identity_token() throws Exception {
         RegistryCredentials login = written("{\"auths\":{\"%s\":{\"identitytoken\":\"tok\"}}}".formatted(SHOP))
                 .orElseThrow();
 
@@ -63,7 +63,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void another_server_and_no_file_at_all_have_none() throws Exception {
+    void finds_nothing_for_another_server_or_without_a_config_file() throws Exception {
         assertThat(written("{\"auths\":{\"registry.other\":{\"auth\":\"%s\"}}}".formatted(base64("ann:x"))))
                 .isEmpty();
         assertThat(new DockerConfig(Optional.of(folder.resolve("none")), List.of()).login(SHOP))
@@ -72,7 +72,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void the_folder_is_the_environments_else_that_of_the_home() {
+    void prefers_docker_config_over_the_home_directory() {
         assertThat(DockerConfig.of(Map.of("HOME", "/home/ann")).folder()).contains(Path.of("/home/ann/.docker"));
         assertThat(DockerConfig.of(Map.of("HOME", "/home/ann", "DOCKER_CONFIG", "/run/docker"))
                         .folder())
@@ -80,7 +80,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void a_helper_of_the_server_is_asked_before_the_one_for_all() throws Exception {
+    void prefers_the_per_server_helper_over_the_default_store() throws Exception {
         String helper =
                 helper("read server; echo \"{\\\"Username\\\":\\\"for $server\\\",\\\"Secret\\\":\\\"s3cret\\\"}\"");
         RegistryCredentials login = written("{\"credsStore\":\"none-such\",\"credHelpers\":{\"%s\":\"%s\"}}".formatted(SHOP, helper))
@@ -91,7 +91,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void a_helper_may_keep_a_token_or_nothing() throws Exception {
+    void handles_a_token_or_no_credentials_from_a_helper() throws Exception {
         String token = helper("cat >/dev/null; echo '{\"Username\":\"<token>\",\"Secret\":\"tok\"}'");
         assertThat(written("{\"credsStore\":\"%s\"}".formatted(token))
                         .orElseThrow()
@@ -103,7 +103,7 @@ class DockerConfigTest {
     }
 
     @Test
-    void a_helper_that_fails_is_named_and_what_it_printed_is_not() throws Exception {
+    void names_a_failing_helper_without_quoting_its_output() throws Exception {
         String helper = helper("cat >/dev/null; echo s3cret; echo s3cret >&2; exit 3");
 
         assertThatThrownBy(() -> written("{\"credsStore\":\"%s\"}".formatted(helper)))
@@ -113,19 +113,19 @@ class DockerConfigTest {
     }
 
     @Test
-    void a_broken_login_is_not_quoted() {
+    void does_not_quote_malformed_credentials() {
         assertThatThrownBy(() -> written("{\"auths\":{\"%s\":{\"auth\":\"s3cret!\"}}}".formatted(SHOP)))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("type docker login anew")
+                .hasMessageContaining("Run `docker login` again")
                 .hasMessageNotContaining("s3cret")
                 .hasNoCause();
         assertThatThrownBy(() -> written("s3cret"))
-                .hasMessageContaining("is not JSON")
+                .hasMessageContaining("is not valid JSON")
                 .hasMessageNotContaining("s3cret");
     }
 
     @Test
-    void a_login_has_no_text_form() {
+    void hides_credentials_in_to_string() {
         assertThat(RegistryCredentials.of("ann", "s3cret")).hasToString("(login)");
     }
 

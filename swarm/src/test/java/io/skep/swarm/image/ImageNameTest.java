@@ -17,12 +17,12 @@ class ImageNameTest {
         "10.0.0.1:5000/web, 10.0.0.1:5000",
         "localhost/web, localhost"
     })
-    void the_login_of_a_registry_is_kept_under_its_server(String image, String server) {
+    void derives_the_credential_server_from_the_image_name(String image, String server) {
         assertThat(new ImageName(image).server()).isEqualTo(server);
     }
 
     @Test
-    void a_digest_takes_the_place_of_another() {
+    void replaces_an_existing_digest() {
         ImageName image = new ImageName("registry.shop:5000/web:2@sha256:aa");
 
         assertThat(image.exact()).isTrue();
@@ -32,7 +32,7 @@ class ImageNameTest {
     }
 
     @Test
-    void an_engine_is_asked_for_the_whole_name() {
+    void includes_the_full_name_in_the_distribution_path() {
         assertThat(new ImageName("registry.shop:5000/web:2").distribution().path())
                 .isEqualTo("/distribution/registry.shop%3A5000/web%3A2/json");
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Logs of a service, read through managers that come and go. */
+/** Tests reading service logs, including when managers become unreachable. */
 class ServiceLogsTest {
 
     private final Fleet fleet;
@@ -34,12 +34,12 @@ class ServiceLogsTest {
         fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         swarm = fleet.swarmOf("a");
         service = swarm.makeByHand("services", spec(false));
-        // The swarm makes the tasks when it is asked for anything.
+        // The fake swarm creates the tasks on the first request it receives.
         assertThat(TaskListing.of(fleet.world)).isPresent();
     }
 
     @Test
-    void lines_stand_behind_their_task_and_host_and_long_ones_are_put_together() throws Exception {
+    void labels_lines_with_task_and_host_and_joins_split_lines() throws Exception {
         swarm.prints(task(1), 1, "hello\n");
         swarm.prints(task(1), 1, "a long line, cut in ");
         swarm.prints(task(2), 2, "in between\n");
@@ -60,7 +60,7 @@ class ServiceLogsTest {
     }
 
     @Test
-    void only_the_last_of_each_task_or_those_since_a_moment_are_told() throws Exception {
+    void applies_tail_and_since() throws Exception {
         swarm.prints(task(1), 1, "one\n");
         swarm.prints(task(2), 1, "two\n");
         swarm.prints(task(1), 1, "three\n");
@@ -72,7 +72,7 @@ class ServiceLogsTest {
     }
 
     @Test
-    void lines_that_a_manager_cannot_get_are_told_of_by_their_host() throws Exception {
+    void reports_missing_lines_by_host_name() throws Exception {
         String said =
                 "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some logs could not be"
                         + " retrieved for the following reasons: node "
@@ -82,12 +82,12 @@ class ServiceLogsTest {
 
         assertThat(MissingLines.explained(said, fleet.world))
                 .isEqualTo(
-                        "lines are missing: host b is not available, node x7 is not available. To see more, type: skep status");
+                        "some log lines are missing: host b is not available, node x7 is not available. For details, run: skep status");
         assertThat(MissingLines.explained("something else", fleet.world)).isEqualTo("something else");
     }
 
     @Test
-    void a_terminal_is_read_line_by_line() throws Exception {
+    void reads_tty_output_line_by_line() throws Exception {
         swarm.byHand("services", service, object -> object.set("Spec", spec(true)));
         swarm.prints(task(1), 1, "on a terminal\r\n");
 
@@ -97,7 +97,7 @@ class ServiceLogsTest {
     }
 
     @Test
-    void a_connection_lost_while_following_is_told_of_and_no_line_is_lost_or_told_twice() throws Exception {
+    void reconnects_in_follow_mode_without_losing_or_repeating_lines() throws Exception {
         swarm.prints(task(1), 1, "one\n");
         swarm.prints(task(2), 1, "two\n");
         swarm.prints(task(1), 1, "three\n");
@@ -109,40 +109,40 @@ class ServiceLogsTest {
         read(true, "all", Optional.empty());
 
         assertThat(lines).containsExactly("web.1@a one", "web.2@b two", "web.1@a three", "web.2@b four");
-        assertThat(remarks.getFirst()).contains("the logs broke off", "Going on through whichever manager answers");
+        assertThat(remarks.getFirst()).contains("the log stream was interrupted", "Reconnecting through any reachable manager");
         assertThat(remarks.getLast()).isEqualTo("service web was removed");
     }
 
     @Test
-    void a_connection_lost_without_following_is_an_error_that_says_so() {
+    void fails_on_a_lost_connection_when_not_following() {
         swarm.prints(task(1), 1, "one\n");
         swarm.prints(task(2), 1, "two\n");
         swarm.breakLogsAfter(1);
 
         assertThatThrownBy(() -> read(false, "all", Optional.empty()))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("lost in the middle of the logs")
-                .hasMessageContaining("What is above is not all");
+                .hasMessageContaining("lost while reading the logs")
+                .hasMessageContaining("The output above is incomplete");
         assertThat(lines).first().isEqualTo("web.1@a one");
     }
 
     @Test
-    void logs_that_are_not_found_again_are_given_up() {
+    void gives_up_after_too_many_reconnects() {
         swarm.prints(task(1), 1, "one\n");
 
         assertThatThrownBy(() -> read(true, "all", Optional.empty()))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("not found again in 20 tries");
+                .hasMessageContaining("could not be resumed after 20 attempts");
         assertThat(lines).containsExactly("web.1@a one");
     }
 
     @Test
-    void a_service_that_is_not_there_is_said_to_be_so() {
+    void reports_a_missing_service() {
         swarm.removeByHand("services", service);
 
         assertThatThrownBy(() -> read(true, "all", Optional.empty()))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("no service web");
+                .hasMessageContaining("Service web does not exist");
     }
 
     private void read(boolean follow, String tail, Optional<Instant> since)
@@ -176,7 +176,7 @@ class ServiceLogsTest {
         }
     }
 
-    /** Something happens at each pause, in turn. */
+    /** Runs the next queued action on each pause. */
     private final class Pausing implements Pace {
         @Override
         public Instant now() {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What is counted and read for a status, from documents as engines write them. */
+/** Tests the counts and values that the status derives from Engine API documents. */
 class SightsTest {
 
     private static final String PEM = """
@@ -27,14 +27,14 @@ class SightsTest {
             """;
 
     @Test
-    void the_end_of_a_certificate_is_read_and_what_is_none_has_no_end() {
+    void reads_the_expiry_of_a_certificate_and_ignores_invalid_input() {
         assertThat(CertificateExpiry.end(PEM)).contains(Instant.parse("2036-11-18T23:08:30Z"));
         assertThat(CertificateExpiry.end("")).isEmpty();
         assertThat(CertificateExpiry.end("no certificate")).isEmpty();
     }
 
     @Test
-    void the_tasks_of_every_mode_are_counted() {
+    void counts_tasks_for_every_mode() {
         List<ObjectNode> tasks = objects(
                 "{'DesiredState':'running','Status':{'State':'running'}}",
                 "{'DesiredState':'running','Status':{'State':'preparing'}}",
@@ -48,7 +48,7 @@ class SightsTest {
     }
 
     @Test
-    void addresses_of_tasks_services_and_nodes_are_counted_once() {
+    void counts_task_service_and_node_addresses_once() {
         List<ObjectNode> networks = objects(
                 "{'Id':'n1','Name':'back','Scope':'swarm','IPAM':{'Config':[{'Subnet':'10.0.1.0/28'}]}}",
                 "{'Id':'n2','Name':'bridge','Scope':'local','IPAM':{'Config':[{'Subnet':'172.17.0.0/16'}]}}");
@@ -64,7 +64,7 @@ class SightsTest {
     }
 
     @Test
-    void the_margin_is_how_many_managers_may_still_fail() {
+    void the_quorum_margin_is_the_number_of_managers_that_can_fail() {
         assertThat(swarm(3, 3).margin()).isEqualTo(1);
         assertThat(swarm(3, 2).margin()).isZero();
         assertThat(swarm(3, 1).margin()).isEqualTo(-1);

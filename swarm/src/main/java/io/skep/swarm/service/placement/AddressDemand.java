@@ -5,15 +5,16 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.service.spec.ModeMapper;
 
 /**
- * The addresses that a service takes on each of its networks.
+ * The number of IP addresses that a service needs on each of its networks.
  *
- * @param tasks its tasks at one time; for one task a node, as many as there are nodes that may run it for certain
- * @param surge tasks that run besides them while an update starts new ones first
- * @param virtual its virtual address, where it has one
+ * @param tasks the number of concurrent tasks; for a global service, the number of nodes that are certain to be
+ *     eligible
+ * @param surge the number of additional tasks during a start-first update
+ * @param virtual the number of virtual IPs, which is one for a service that has one
  */
 public record AddressDemand(long tasks, long surge, long virtual) {
 
-    /** What a service of a spec takes in a swarm of so many nodes. */
+    /** Returns the demand of a service in a swarm with the given number of nodes. */
     public static AddressDemand of(Entries spec, long nodes) {
         long tasks = Values.longOf(spec, "replicas").orElse(1L);
         if (ModeMapper.global(spec)) {
@@ -31,7 +32,7 @@ public record AddressDemand(long tasks, long surge, long virtual) {
         return new AddressDemand(tasks, surge, virtual ? 1 : 0);
     }
 
-    /** Those of two services on one network. */
+    /** Returns the combined demand of two services on the same network. */
     public AddressDemand plus(AddressDemand other) {
         return new AddressDemand(tasks + other.tasks, surge + other.surge, virtual + other.virtual);
     }

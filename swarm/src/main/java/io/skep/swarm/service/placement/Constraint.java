@@ -8,12 +8,15 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A placement constraint such as {@code node.role==worker}, as the swarm's scheduler understands it; pure. */
+/**
+ * A placement constraint such as {@code node.role==worker}, evaluated the way the swarm's scheduler does. Has no side
+ * effects.
+ */
 public record Constraint(String key, boolean same, String wanted) {
 
     private static final Pattern FORM = Pattern.compile("\\s*(.+?)\\s*(==|!=)\\s*(.*?)\\s*");
 
-    /** Reads a constraint; empty for what is none. */
+    /** Parses a constraint, or returns empty if the text is not one. */
     public static Optional<Constraint> parse(String text) {
         Matcher matcher = FORM.matcher(text);
         return matcher.matches()
@@ -21,7 +24,7 @@ public record Constraint(String key, boolean same, String wanted) {
                 : Optional.empty();
     }
 
-    /** The nodes that would take a task of a service with these constraints. */
+    /** Returns the ready, active nodes that satisfy all the constraints. */
     static List<ObjectNode> eligible(List<ObjectNode> nodes, List<String> constraints) {
         return nodes.stream()
                 .filter(node -> node.path("Status").path("State").asString("").equals("ready"))
@@ -38,7 +41,7 @@ public record Constraint(String key, boolean same, String wanted) {
         return same == value(node).equalsIgnoreCase(wanted);
     }
 
-    /** What a node has for the key; empty where it has nothing. */
+    /** Returns the node's value for the key, or an empty string if it has none. */
     String value(JsonNode node) {
         JsonNode description = node.path("Description");
         JsonNode value = switch (key.toLowerCase(Locale.ROOT)) {

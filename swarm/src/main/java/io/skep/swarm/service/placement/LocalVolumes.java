@@ -7,13 +7,14 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The named volumes of a service that each node has its own copy of. A swarm moves a task but not these, so the task starts without its data. Pure.
+ * The named volumes of a service that are stored separately on each node. The swarm moves tasks but not these volumes,
+ * so a moved task starts without its data. Has no side effects.
  *
- * <p>With options, the driver {@code local} mounts storage that is elsewhere, such as NFS; those volumes do not count.
+ * <p>A {@code local} volume with driver options mounts external storage such as NFS, and is not included.
  */
 public record LocalVolumes(List<String> names) {
 
-    /** From a service's settings, as the topology or the state has them. */
+    /** Finds the local volumes in a service's spec from the topology or the state. */
     public static LocalVolumes of(Entries service) {
         return new LocalVolumes(Values.itemsOf(service, "mount").stream()
                 .filter(Entries.class::isInstance)
@@ -28,7 +29,7 @@ public record LocalVolumes(List<String> names) {
                 .toList());
     }
 
-    /** From a service's spec, as the Engine API returns it. */
+    /** Finds the local volumes in a service spec from the Engine API. */
     public static LocalVolumes of(JsonNode spec) {
         return new LocalVolumes(spec.at("/TaskTemplate/ContainerSpec/Mounts")
                 .valueStream()
@@ -49,16 +50,16 @@ public record LocalVolumes(List<String> names) {
         return names.isEmpty();
     }
 
-    /** The warning for a task that moves. {@code cause} is a sentence that says why it moves. */
+    /** Returns the warning for a task that moves. {@code cause} is a sentence that explains why it moves. */
     public Diagnostic leftBehind(String service, String cause) {
         return Diagnostic.warning(
-                        "A volume stays behind",
+                        "Local volume data will be left behind",
                         cause + " " + service + " uses " + this
                                 + ". A task that moves to another node starts without that data.")
                 .withHint("To keep the service on its node, apply constraints = [\"node.hostname==NAME\"] first.");
     }
 
-    /** {@code the local volume "data"}. */
+    /** Returns a phrase for messages, such as {@code the local volume "data"}. */
     @Override
     public String toString() {
         return (names.size() == 1 ? "the local volume \"" : "the local volumes \"") + String.join("\", \"", names)

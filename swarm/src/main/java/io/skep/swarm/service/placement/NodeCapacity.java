@@ -7,11 +7,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whether nodes have room for one more task of a service, by what tasks reserve; pure.
+ * Determines from resource reservations whether a node can fit one more task of a service. Has no side effects.
  *
- * @param processors billionths of one that a task of the service reserves
- * @param memory bytes that it reserves
- * @param taken what the tasks of all services reserve, by the id of their node
+ * @param processors the CPU that one task reserves, in billionths of a CPU
+ * @param memory the memory that one task reserves, in bytes
+ * @param taken the total reservations of all services' tasks, by node ID
  */
 record NodeCapacity(long processors, long memory, Map<String, NodeCapacity> taken) {
 
@@ -29,13 +29,13 @@ record NodeCapacity(long processors, long memory, Map<String, NodeCapacity> take
         return reserved(spec.path("TaskTemplate"), taken);
     }
 
-    /** Whether a task is to run, and so takes its place. */
+    /** Returns whether a task is assigned to a node and should be running, so that it holds its reservations. */
     static boolean meant(JsonNode task) {
         return task.path("DesiredState").asString("").equals("running")
                 && !task.path("NodeID").asString("").isEmpty();
     }
 
-    /** Whether a node has room for one more. */
+    /** Returns whether a node has capacity for one more task. */
     boolean on(JsonNode node) {
         JsonNode all = node.path("Description").path("Resources");
         NodeCapacity used = taken.getOrDefault(node.path("ID").asString(""), new NodeCapacity(0, 0, Map.of()));

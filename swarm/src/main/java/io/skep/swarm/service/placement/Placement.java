@@ -8,11 +8,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Where the swarm's scheduler may place the tasks of a service; pure.
+ * The rules that limit where the swarm's scheduler may place a service's tasks. Has no side effects.
  *
- * @param constraints each of which a node must meet
- * @param platforms what the image is made for; empty where any node will do
- * @param limit how many tasks of it a node takes at most; 0 for any number
+ * @param constraints the constraints that a node must satisfy
+ * @param platforms the platforms that the image supports, or an empty list for any platform
+ * @param limit the maximum number of tasks per node, or 0 for no limit
  */
 public record Placement(List<String> constraints, List<Platform> platforms, long limit) {
     public Placement {
@@ -20,7 +20,7 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         platforms = List.copyOf(platforms);
     }
 
-    /** That of a service's spec. */
+    /** Reads the placement from an Engine API service spec. */
     public static Placement of(JsonNode spec) {
         JsonNode placement = spec.path("TaskTemplate").path("Placement");
         List<String> constraints = new ArrayList<>();
@@ -30,19 +30,22 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
         return new Placement(constraints, platforms, placement.path("MaxReplicas").asLong(0));
     }
 
-    /** The nodes that take any task at all. */
+    /** Returns the nodes that are ready and active, and so accept tasks. */
     public static List<ObjectNode> taking(List<ObjectNode> nodes) {
         return Constraint.eligible(nodes, List.of());
     }
 
-    /** Those of the nodes that take a task of the service. */
+    /** Returns the nodes that can run a task of the service. */
     public List<ObjectNode> eligible(List<ObjectNode> nodes) {
         return Constraint.eligible(nodes, constraints).stream()
                 .filter(node -> fits(Platform.of(node.path("Description").path("Platform"))))
                 .toList();
     }
 
-    /** Whether the constraints allow a node, whatever its state. A node whose platform is not known passes those on the platform. */
+    /**
+     * Returns whether the constraints allow a node, regardless of its state. A node with an unknown platform passes the
+     * platform constraints.
+     */
     public boolean mayAllow(JsonNode node) {
         return constraints.stream()
                 .flatMap(text -> Constraint.parse(text).stream())
@@ -51,20 +54,23 @@ public record Placement(List<String> constraints, List<Platform> platforms, long
                 .allMatch(constraint -> constraint.fits(node));
     }
 
-    /** How many tasks of the service these nodes take at most. */
+    /** Returns the maximum number of the service's tasks that these nodes can run. */
     public long most(List<ObjectNode> nodes) {
         long eligible = eligible(nodes).size();
         return limit == 0 && eligible > 0 ? Long.MAX_VALUE : eligible * limit;
     }
 
-    /** What narrows it, for people: {@code  (node.role==worker)}; empty where nothing does. */
+    /**
+     * Returns the restrictions as a suffix for messages, such as {@code  (node.role==worker)}, or an empty string if
+     * there are none.
+     */
     public String shown() {
         List<String> words = new ArrayList<>(constraints);
         if (!platforms.isEmpty()) {
             words.add(platforms.stream().map(Platform::toString).distinct().collect(Collectors.joining(" or ")));
         }
         if (limit > 0) {
-            words.add(limit + " on each at most");
+            words.add("at most " + limit + " per node");
         }
         return words.isEmpty() ? "" : " (" + String.join(", ", words) + ")";
     }

@@ -10,15 +10,18 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Nodes that may get a task of a service whose image is not made for them.
+ * The nodes that may be assigned a service's task although the image does not support their platform.
  *
- * @param unfit the nodes, each with what it is
- * @param none whether no eligible node fits
- * @param made what the image is made for
+ * @param unfit a description of each such node and its platform
+ * @param none whether the image supports none of the eligible nodes
+ * @param made the platforms that the image supports
  */
 public record PlatformEligibility(List<String> unfit, boolean none, List<Platform> made) {
 
-    /** Looks for them among the nodes there are; empty where the image runs on all of them, or nobody tells what it is made for. */
+    /**
+     * Finds the incompatible nodes. Returns empty if the image supports all eligible nodes, or if its platforms are
+     * unknown.
+     */
     public static Optional<PlatformEligibility> unfit(List<ObjectNode> nodes, Entries spec, List<Platform> made) {
         List<String> held = Values.textsOf(spec, "platforms");
         List<ObjectNode> eligible = Constraint.eligible(nodes, Values.textsOf(spec, "constraints")).stream()
@@ -35,18 +38,16 @@ public record PlatformEligibility(List<String> unfit, boolean none, List<Platfor
                 : Optional.of(new PlatformEligibility(unfit, unfit.size() == eligible.size(), made));
     }
 
-    /** What is to be said: an error where no node can run it. */
+    /** Returns an error if no node can run the image, and a warning otherwise. */
     public Diagnostic diagnostic(String what) {
         String platforms = made.stream().map(Platform::toString).collect(Collectors.joining(", "));
-        String detail = what + " is made for " + platforms + ": " + String.join(", ", unfit) + ".";
+        String detail = what + " supports only " + platforms + ", but " + String.join(", ", unfit) + ".";
         if (none) {
             return Diagnostic.error("No node can run the image", detail)
-                    .withHint("Take an image made for these nodes, or constraints that other nodes meet.");
+                    .withHint("Use an image built for these nodes, or set constraints that select other nodes.");
         }
         return Diagnostic.error("Some nodes cannot run the image", detail)
-                .withHint("Write platforms = ["
-                        + made.stream().map(each -> "\"" + each + "\"").collect(Collectors.joining(", "))
-                        + "], and the swarm passes these nodes over.")
+                .withHint("Set platforms = [" + made.stream().map(each -> "\"" + each + "\"").collect(Collectors.joining(", ")) + "] so that the swarm skips these nodes.")
                 .asWarning();
     }
 

@@ -11,19 +11,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How the tasks of a replicated service are spread over the nodes that may have them, by one reading; pure. It is even when the scheduler,
- * placing them all anew, would have no reason to place them otherwise: no node that has room for one more has two fewer than another; where
- * the service says what to spread over ({@code node.labels.zone}), that holds of the groups first and then within each.
+ * A snapshot of how the tasks of a replicated service are spread over its eligible nodes. Has no side effects.
  *
- * @param counts how many tasks each of these nodes has, by its id
- * @param even whether it is so
+ * <p>A spread is even if the scheduler would have no reason to place the tasks differently: no node with capacity for
+ * another task has two or more fewer tasks than another node. If the service has spread preferences, such as {@code
+ * node.labels.zone}, this must hold between the groups first and then within each group.
+ *
+ * @param counts the task count of each eligible node, by node ID
+ * @param even whether the spread is even
  */
 public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
     public TaskSpread {
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
     }
 
-    /** That of a service among all nodes and tasks of its swarm. */
+    /** Computes the spread of a service from all nodes and tasks in its swarm. */
     public static TaskSpread of(ObjectNode service, List<ObjectNode> nodes, List<ObjectNode> tasks) {
         JsonNode spec = service.path("Spec");
         Placement placing = Placement.of(spec);
@@ -51,7 +53,7 @@ public record TaskSpread(SortedMap<String, Long> counts, boolean even) {
         return new TaskSpread(counts, even(eligible, counts, takes, over));
     }
 
-    /** The same text for the same tasks on the same nodes. */
+    /** Returns a string that is equal for equal task counts on the same nodes. */
     public String fingerprint() {
         return counts.toString();
     }

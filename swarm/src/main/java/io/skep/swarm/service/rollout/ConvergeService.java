@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Waits until a service runs as asked for, telling each task's way, and then looks whether it is carried. */
+/** Waits until a service runs as desired, reporting the progress of each task, and then checks its connectivity. */
 public record ConvergeService(Address address, Entries spec) implements Step {
 
     private static final Duration PAUSE = Duration.ofMillis(700);
@@ -58,12 +58,12 @@ public record ConvergeService(Address address, Entries spec) implements Step {
                         manager,
                         Services.find(manager, ObjectNames.docker(address))
                                 .orElseThrow(() -> new RemoteException(
-                                        "Service " + ObjectNames.docker(address) + " was removed while it was waited for",
+                                        "Service " + ObjectNames.docker(address) + " was removed while skep was waiting for it to converge",
                                         false)),
                         wanted));
     }
 
-    /** Tasks of the present spec that broke before this wait began, in a run before this one. */
+    /** Returns the IDs of the current spec's tasks that failed in an earlier run, before this wait began. */
     private Set<String> broken(ApplyContext world) throws RemoteException, InterruptedException {
         Set<String> ids = new HashSet<>();
         Entries wanted = world.resolve(spec);

@@ -6,38 +6,43 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A question for an IPv4 address in the words of the domain name system (RFC 1035, 4.1), put to the server that an engine embeds in the
- * network namespace of each container. It is written by hand, since a host's own resolver asks the host's own servers.
+ * Sends a DNS query for an IPv4 address (RFC 1035, section 4.1) to the server that the engine embeds in each
+ * container's network namespace. The query is built by hand, because the host's resolver would use the host's name
+ * servers.
  */
 final class DnsQuery {
 
     private static final String SERVER = "/dev/udp/127.0.0.11/53";
-    /** Number 4711, recursion desired, one question. */
+    /** The query header: ID 4711, recursion desired, one question. */
     private static final String HEADER = "\\x12\\x67\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00";
-    /** The root, type A, class IN. */
+    /** The end of the question: the root label, type A and class IN. */
     private static final String END = "\\x00\\x00\\x01\\x00\\x01";
 
     private static final int HEADER_LENGTH = 12;
 
     /**
-     * What the server said.
+     * The server's reply.
      *
-     * @param code 0 for well, 2 for a server that failed, 3 for a name that is not there
-     * @param answers how many addresses there are
+     * @param code the response code: 0 for success, 2 for a server failure, 3 for an unknown name
+     * @param answers the number of addresses returned
      */
     record Reply(int code, int answers) {}
 
     private DnsQuery() {}
 
-    /** Asks within the network namespace of a process, and prints the reply's bytes in hexadecimal; nothing where none comes. */
+    /**
+     * Returns a command that sends the query from the network namespace of a process. It prints the reply in
+     * hexadecimal, or nothing if there is no reply.
+     */
     static Command to(long process, String name) {
-        // One datagram: the shell alone would send one for each line, and a byte of a length may be a line's end.
+        // dd sends the query as one datagram. The shell would send one per line, and a length byte may equal a line
+        // feed.
         String script = "exec 3<>" + SERVER + " && printf '" + HEADER + labels(name) + END
                 + "' | dd bs=512 iflag=fullblock status=none >&3 && dd bs=512 count=1 status=none <&3 | od -An -v -tx1";
         return Command.reading("timeout", "3", "nsenter", "--net=/proc/" + process + "/ns/net", "bash", "-c", script);
     }
 
-    /** The reply in what the command printed; none where it is too short to be one. */
+    /** Parses the command's output, or returns empty if it is too short to be a reply. */
     static Optional<Reply> reply(String printed) {
         List<String> bytes = printed.strip()
                 .lines()

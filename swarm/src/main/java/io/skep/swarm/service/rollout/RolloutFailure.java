@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Explains a rollout that failed with the output of the task that failed last. */
+/** Builds the exception for a failed rollout, including the output of the task that failed last. */
 final class RolloutFailure {
     private RolloutFailure() {}
 
@@ -32,7 +32,10 @@ final class RolloutFailure {
         return new ConvergenceException(verdict.why() + advice, verdict.ending(), output);
     }
 
-    /** After a rollback the task that failed is no longer one of the current spec, so all tasks count. */
+    /**
+     * Returns the output of the task that failed last. All tasks are considered, because after a rollback that task no
+     * longer has the current spec.
+     */
     private static List<String> output(EngineReader manager, String name) throws RemoteException, InterruptedException {
         Optional<ObjectNode> service = Services.find(manager, name);
         if (service.isEmpty()) {
@@ -52,7 +55,7 @@ final class RolloutFailure {
         List<String> lines =
                 TaskOutput.tail(manager, service.get(), TaskSnapshot.of(failed.get()).id());
         List<String> output = new ArrayList<>();
-        output.add("note: the last task of " + name + " to fail printed" + (lines.isEmpty() ? " nothing" : ":"));
+        output.add("note: the last failed task of " + name + " printed" + (lines.isEmpty() ? " nothing" : ":"));
         lines.forEach(line -> output.add("note: | " + line));
         return output;
     }

@@ -20,11 +20,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Follows a service from reading to reading until it stands or cannot get there. Holds no clock and no connection. Used by
- * one thread.
+ * Evaluates successive snapshots of a service until it converges or fails. It holds no clock and no connection. Not
+ * thread-safe.
  *
- * <p>A slot whose tasks break three times for the same reason has failed: waiting on would change nothing. Tasks that run
- * are believed after {@link #STEADY}, the time the engine itself watches a new task, as a program may start and fall over.
+ * <p>The rollout fails when the tasks of one slot fail three times for the same reason, because waiting longer would
+ * not help. A program may crash right after it starts, so running tasks count as stable only after {@link #STEADY}. The
+ * engine monitors a new task for the same period.
  */
 final class RolloutMonitor {
 
@@ -52,10 +53,10 @@ final class RolloutMonitor {
     private long best = -1;
 
     /**
-     * Begins to follow.
+     * Creates a monitor.
      *
-     * @param old tasks that had broken before anything was changed; they prove nothing
-     * @param say told of each task's way
+     * @param old the IDs of tasks that failed before this rollout, which are ignored
+     * @param say receives a progress message when a task changes state
      */
     RolloutMonitor(String service, Entries spec, Set<String> old, Instant now, Consumer<String> say) {
         this.service = service;
@@ -73,7 +74,7 @@ final class RolloutMonitor {
         this.progress = now;
     }
 
-    /** Judges one more reading, taken at {@code now}. */
+    /** Evaluates the next snapshot, taken at {@code now}. */
     RolloutStatus judge(RolloutSnapshot reading, Instant now) {
         reading.tasks().forEach(task -> note(reading, task, now));
         homeless.keySet()
@@ -82,29 +83,30 @@ final class RolloutMonitor {
                         .map(task -> reading.called(service, task) + ": " + task.error())
                         .collect(Collectors.toSet()));
         return switch (reading.update()) {
-            // The swarm goes on saying paused when the tasks came up after all.
+            // The swarm still reports "paused" even if the tasks started later.
             case "paused" ->
                 standing(reading)
                         ? settled(reading, now)
-                        : failed(reading, "paused", "the update ended as paused (" + reading.message() + ")");
+                        : failed(reading, "paused", "the update ended in state paused (" + reading.message() + ")");
             case "rollback_paused", "rollback_completed" ->
                 failed(
                         reading,
                         reading.update().equals("rollback_paused") ? "paused" : "rolled-back",
-                        "the update ended as " + reading.update() + " (" + reading.message() + ")");
+                        "the update ended in state " + reading.update() + " (" + reading.message() + ")");
             case "updating", "rollback_started" -> underway(reading, now);
             default -> settled(reading, now);
         };
     }
 
-    /** The tasks that failed while the service was watched; empty if none did. A service that converges anyway may fail again. */
+    /**
+     * Returns a warning about the tasks that failed during the rollout, or empty if none did. A service that converged
+     * anyway may fail again.
+     */
     Optional<String> crashes() {
         long count = strikes.values().stream().mapToLong(Set::size).sum();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("service " + service + " converged, but " + count
-                        + (count == 1 ? " new task" : " new tasks") + " failed on the way ("
-                        + shown.get(strikes.firstKey()) + "). Run: skep logs " + service);
+                : Optional.of("service " + service + " converged, but " + count + (count == 1 ? " new task" : " new tasks") + " failed during the rollout (" + shown.get(strikes.firstKey()) + "). Run: skep logs " + service);
     }
 
     private RolloutStatus settled(RolloutSnapshot reading, Instant now) {
@@ -131,7 +133,7 @@ final class RolloutMonitor {
         }
         boolean flapping = strikesOut() || now.isAfter(progress.plus(patience).plus(STEADY));
         return flapping
-                ? failed(reading, usual(), "its tasks do not keep running for " + Durations.text(STEADY.toNanos()))
+                ? failed(reading, usual(), "its tasks do not stay running for " + Durations.text(STEADY.toNanos()))
                 : new RolloutStatus.Underway();
     }
 
@@ -139,7 +141,7 @@ final class RolloutMonitor {
         return job ? reading.completed() >= reading.wanted() : forward(reading) >= reading.wanted();
     }
 
-    /** How many tasks are where they are to be. */
+    /** Returns the number of tasks that have reached their desired state. */
     private long forward(RolloutSnapshot reading) {
         return reading.running().size() + (endsByItself ? reading.completed() : 0);
     }
@@ -154,11 +156,11 @@ final class RolloutMonitor {
         boolean nowhere = homeless.values().stream().anyMatch(since -> now.isAfter(since.plus(homelessFor)));
         if (stuck || nowhere) {
             return stuck
-                    ? failed(reading, usual(), "the same task breaks again and again")
-                    : failed(reading, "no-node", "tasks find no node");
+                    ? failed(reading, usual(), "the same task keeps failing")
+                    : failed(reading, "no-node", "no node can run its tasks");
         }
         return now.isAfter(progress.plus(patience))
-                ? failed(reading, usual(), "nothing went forward for " + Durations.text(patience.toNanos()))
+                ? failed(reading, usual(), "it made no progress for " + Durations.text(patience.toNanos()))
                 : new RolloutStatus.Underway();
     }
 
@@ -177,7 +179,8 @@ final class RolloutMonitor {
             say.accept(called + " " + news);
         }
         if (task.broken()) {
-            // A slot may move to another node; ids in the text would make every time look different.
+            // The key omits the node and any IDs, because a slot may move and IDs would make every failure look
+            // different.
             String reason = task.error().replaceAll("[0-9a-f]{12,}", "...");
             String key = task.slot() + ": " + task.state() + ": " + reason;
             strikes.computeIfAbsent(key, _ -> new HashSet<>()).add(task.id());
@@ -209,13 +212,8 @@ final class RolloutMonitor {
         String more = reasons.size() > SHOWN ? " and " + (reasons.size() - SHOWN) + " more" : "";
         String told = reasons.stream().limit(SHOWN).collect(Collectors.joining("; "));
         String amount = job
-                ? "Job " + service + " did not finish, " + what + ": " + reading.completed() + " of " + reading.wanted()
-                        + " tasks are complete"
-                : "Service " + service + " did not converge, " + what + ": "
-                        + reading.running().size() + " of " + reading.wanted()
-                        + (reading.outdated() == 0
-                                ? " tasks run"
-                                : " updated tasks run, beside " + reading.outdated() + " of the previous version");
+                ? "Job " + service + " did not finish because " + what + ": " + reading.completed() + " of " + reading.wanted() + " tasks are complete"
+                : "Service " + service + " did not converge because " + what + ": " + reading.running().size() + " of " + reading.wanted() + (reading.outdated() == 0 ? " tasks are running" : " updated tasks are running, plus " + reading.outdated() + " of the previous version");
         return new RolloutStatus.Failed(amount + (told.isEmpty() ? "" : ". " + told + more), ending);
     }
 }

@@ -18,14 +18,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What one reading shows of a service that is on its way.
+ * The state of a service at one moment during a rollout.
  *
- * @param wanted how many tasks are asked for
- * @param tasks those made for the present spec
- * @param outdated how many tasks of an earlier spec still run during an update
- * @param update the state of a rolling update, empty for none
- * @param message what the swarm says of that update
- * @param hostnames by node id
+ * @param wanted the desired number of tasks
+ * @param tasks the tasks created for the current spec
+ * @param outdated the number of tasks with an earlier spec that are still running during an update
+ * @param update the state of the rolling update, or an empty string if there is none
+ * @param message the swarm's status message for that update
+ * @param hostnames the hostnames by node ID
  */
 record RolloutSnapshot(
         long wanted, List<TaskSnapshot> tasks, long outdated, String update, String message, Map<String, String> hostnames) {
@@ -68,17 +68,19 @@ record RolloutSnapshot(
                 .count();
     }
 
-    /** The tasks that run and are meant to. */
+    /** Returns the tasks that are running and are meant to keep running. */
     List<TaskSnapshot> running() {
         return tasks.stream().filter(TaskSnapshot::running).toList();
     }
 
-    /** The tasks that did what they were for and ended, which counts where they are not to be replaced. */
+    /**
+     * Returns the number of tasks that completed successfully. They count toward convergence if they are not restarted.
+     */
     long completed() {
         return tasks.stream().filter(task -> task.state().equals("complete")).count();
     }
 
-    /** A task for people: {@code redis.2 on charlie}. */
+    /** Returns a task's name for messages, such as {@code redis.2 on charlie}. */
     String called(String service, TaskSnapshot task) {
         String name = task.slot().equals(task.nodeId()) ? service : service + "." + task.slot();
         return task.nodeId().isEmpty() ? name : name + " on " + hostnames.getOrDefault(task.nodeId(), task.nodeId());

@@ -1,20 +1,20 @@
 package io.skep.swarm.service.rollout;
 
-/** What a reading of a service on its way amounts to. */
+/** The result of evaluating a snapshot of a rollout. */
 sealed interface RolloutStatus {
 
-    /** It is as asked for and stands. */
+    /** The service runs as desired and is stable. */
     record Converged() implements RolloutStatus {}
 
-    /** It is on its way. */
+    /** The rollout is still in progress. */
     record Underway() implements RolloutStatus {}
 
     /**
-     * It does not get there.
+     * The rollout cannot succeed.
      *
-     * @param why quotes the tasks
-     * @param ending one word for how: {@code paused}, {@code rolled-back}, {@code no-node}, {@code job-failed}; else {@code
-     *     not-converged}
+     * @param why an explanation that quotes the tasks' errors
+     * @param ending an identifier for the kind of failure: {@code paused}, {@code rolled-back}, {@code no-node}, {@code
+     *     job-failed} or, in all other cases, {@code not-converged}
      */
     record Failed(String why, String ending) implements RolloutStatus {}
 }

@@ -12,17 +12,17 @@ import io.skep.swarm.image.Registry;
 import io.skep.swarm.service.spec.ImagePolicy;
 
 /**
- * What goes to the swarm beside a service's document: who its nodes are to the registry, and, where no manager was there to ask when it
- * was planned, which image its name stands for.
+ * The inputs of a request that creates or updates a service: the registry credentials for its nodes, and the spec. The
+ * image is resolved to a digest here if no manager was available during planning.
  *
- * @param spec the wanted spec, of the very image where that is known
+ * @param spec the desired spec, with the image's digest if it is known
  */
 public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
 
     /**
-     * Makes it up. A registry that is not reached stops nothing: the nodes may have the image.
+     * Prepares the options. An unreachable registry is not an error, because the nodes may already have the image.
      *
-     * @param running the image the service has now; empty for a new one
+     * @param running the service's current image, or an empty string for a new service
      */
     public static ServiceRequestOptions of(EngineReader manager, ApplyContext world, Entries spec, String running) throws InterruptedException {
         ImageName image = new ImageName(Values.textOf(spec, "image").orElse(""));
@@ -39,8 +39,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
                                         "image", Values.text(image.with(digest).text())),
                         auth);
             case Registry.Answer.Unknown(String why) -> {
-                world.say("Warning: which image " + image.text() + " is was not found out, so its nodes must have it ("
-                        + why + ")");
+                world.say("Warning: image " + image.text() + " could not be resolved to a digest, so the nodes must already have it (" + why + ")");
                 yield new ServiceRequestOptions(spec, auth);
             }
         };
@@ -53,7 +52,7 @@ public record ServiceRequestOptions(Entries spec, RegistryAuth auth) {
         try {
             return Registry.auth(world, image);
         } catch (RemoteException unreadable) {
-            world.say("Warning: the registry of " + image.text() + " is told no login: " + ErrorText.of(unreadable));
+            world.say("Warning: no registry credentials are sent for " + image.text() + ": " + ErrorText.of(unreadable));
             return RegistryAuth.NONE;
         }
     }

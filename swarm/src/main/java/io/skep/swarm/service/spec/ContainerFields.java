@@ -11,8 +11,8 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * The fields of {@code TaskTemplate.ContainerSpec}: what runs in a task. Source: the Engine API's documents of 1.40 to
- * 1.48, definition {@code TaskSpec}.
+ * The fields of {@code TaskTemplate.ContainerSpec}, which defines what runs in a task. Source: the {@code TaskSpec}
+ * definition in Engine API 1.40 to 1.48.
  */
 final class ContainerFields {
 
@@ -24,7 +24,7 @@ final class ContainerFields {
     private static final Type NAMES = new Type.ListOf(TEXT, false);
     private static final Type MAP = new Type.MapOf(TEXT, false);
     private static final Type HOSTS =
-            new Type.ListOf(new Type.Form("[^:\\s]+:\\S+", "a name and an address such as \"db:10.0.0.5\""), false);
+            new Type.ListOf(new Type.Form("[^:\\s]+:\\S+", "a hostname and an IP address such as \"db:10.0.0.5\""), false);
     private static final Type ULIMITS =
             new Type.MapOf(new Type.Form("-?\\d{1,18}(:-?\\d{1,18})?", "a limit such as 1024 or \"1024:2048\""), false);
     private static final Value NONE = Values.texts(List.of());

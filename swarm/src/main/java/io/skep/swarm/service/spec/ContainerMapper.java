@@ -11,14 +11,17 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What of {@code TaskTemplate.ContainerSpec} is more than a field of {@link ContainerFields}, both ways; pure. */
+/**
+ * Reads and writes the parts of {@code TaskTemplate.ContainerSpec} that are not simple fields in {@link
+ * ContainerFields}. Stateless.
+ */
 final class ContainerMapper {
 
     private ContainerMapper() {}
 
     static void write(ObjectNode container, Entries spec) {
         Values.textOf(spec, "image").ifPresent(image -> {
-            // The engine may have added a digest to the very image that is wanted.
+            // Keep the current value if it is the desired image plus a digest that the engine added.
             if (!withoutDigest(container.path("Image").asString(""), image).equals(image)) {
                 container.put("Image", image);
             }
@@ -43,7 +46,10 @@ final class ContainerMapper {
         HealthcheckMapper.read(container, like, seeing);
     }
 
-    /** Variables as they are; one that the spec holds as a secret is seen as a secret, so that it is shown nowhere. */
+    /**
+     * Reads the environment variables. A variable that is a secret in the spec is marked as a secret, so that it is
+     * never printed.
+     */
     private static Value env(JsonNode lines, Entries like) {
         Entries wanted = Values.entriesOf(like, "env");
         TreeMap<String, Value> env = new TreeMap<>();

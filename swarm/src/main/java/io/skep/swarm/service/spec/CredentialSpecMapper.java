@@ -16,8 +16,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A credential spec that a config holds, both ways; pure. The service names that config twice: by its id in {@code
- * Privileges.CredentialSpec}, and among its {@code Configs} as one that is no file but the runtime's.
+ * Reads and writes a credential spec that is stored in a config. The service refers to that config twice: by ID in
+ * {@code Privileges.CredentialSpec}, and in {@code Configs} with a runtime target instead of a file. Stateless.
  */
 final class CredentialSpecMapper {
 
@@ -28,20 +28,21 @@ final class CredentialSpecMapper {
 
     private CredentialSpecMapper() {}
 
-    /** The config that a spec refers to. */
+    /** Returns the spec's reference to the config, if it has one. */
     static Optional<String> source(Entries spec) {
         return Values.textOf(Values.entriesOf(Values.entriesOf(spec, "privileges"), BLOCK), CONFIG.name());
     }
 
-    /** Whether a config of a service is no file of its tasks. */
+    /** Returns whether a config reference has a runtime target instead of a file. */
     static boolean isRuntimes(JsonNode reference) {
         return reference.has(RUNTIME);
     }
 
     /**
-     * Writes it; one that somebody else set stays, and one that is used no longer goes.
+     * Writes the credential spec. One that another tool set is kept, and a runtime config that is no longer used is
+     * removed.
      *
-     * @param configs ids and names by the references of the spec
+     * @param configs the ID and name of each config, by its reference in the spec
      */
     static void write(ObjectNode container, Entries spec, Map<String, Entries> configs) {
         Optional<Entries> wanted = source(spec).map(source -> configs.getOrDefault(source, Entries.NONE));
@@ -70,9 +71,9 @@ final class CredentialSpecMapper {
     }
 
     /**
-     * What an engine tells of it.
+     * Reads the credential spec from an engine's document.
      *
-     * @param references what the spec calls a config, by its id
+     * @param references the spec's config references, by config ID
      */
     static void read(JsonNode container, Map<String, String> references, ObservedValues seeing) {
         String id = id(container);

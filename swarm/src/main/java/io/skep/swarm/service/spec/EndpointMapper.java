@@ -13,12 +13,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code EndpointSpec}: how the service is reached, both ways; pure. */
+/** Reads and writes {@code EndpointSpec}, which defines how a service is reached. Stateless. */
 public final class EndpointMapper {
 
     private EndpointMapper() {}
 
-    /** Ports in one order, as the engine keeps whatever order it is given. */
+    /** Sorts ports into a canonical order, because the engine keeps whatever order it is given. */
     public static List<Entries> sorted(List<Value> ports) {
         Comparator<Entries> order =
                 Comparator.comparing(port -> Values.longOf(port, "target").orElse(0L));

@@ -5,12 +5,14 @@ import io.skep.plans.text.value.Value.Entries;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How an attribute is spelled in the engine's documents, both ways; pure. */
+/** Converts an attribute to and from its representation in Engine API documents. Implementations are stateless. */
 sealed interface FieldCodec permits ScalarCodec, ListCodec {
 
-    /** Writes the attribute {@code name} of a block into the field of a document; only called where it has a value. */
+    /** Writes a block's attribute {@code name} to a field of a document. Called only if the attribute has a value. */
     void write(Entries block, String name, ObjectNode document, String field);
 
-    /** What a field says; nothing where it says nothing and nobody asked. */
+    /**
+     * Reads a field. Returns an absent value if the field is missing and {@code reference} does not set the attribute.
+     */
     Value read(JsonNode node, Entries like, String name);
 }

@@ -12,9 +12,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Attributes that are one field of a document each: a row says all there is to know of one. Pure.
+ * A table of attributes that each map to a single document field. A row fully describes its attribute. Immutable.
  *
- * @param rows in the order in which they are written
+ * @param rows the fields, in the order in which they are written
  */
 record FieldTable(List<MappedField> rows) {
 
@@ -22,12 +22,12 @@ record FieldTable(List<MappedField> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** These rows and more. */
+    /** Returns a table with the rows of this table followed by those of another. */
     FieldTable and(FieldTable more) {
         return new FieldTable(Stream.concat(rows.stream(), more.rows.stream()).toList());
     }
 
-    /** The attributes of a block. */
+    /** Returns the attributes of a block. */
     List<Attribute> of(String block) {
         return rows.stream()
                 .filter(each -> each.block().equals(block))
@@ -35,7 +35,7 @@ record FieldTable(List<MappedField> rows) {
                 .toList();
     }
 
-    /** Writes what a spec says into a document; an object that nothing would stand in is not made. */
+    /** Writes a spec into a document. A parent object is not created just to hold a default value. */
     void write(ObjectNode document, Entries spec) {
         for (MappedField field : rows) {
             Entries block = block(spec, field.block());
@@ -48,21 +48,24 @@ record FieldTable(List<MappedField> rows) {
         }
     }
 
-    /** A spec with what a document says. */
+    /** Returns the observed values with this table's fields from the document added. */
     Entries read(JsonNode document, Entries like, Entries seen) {
-        Entries read = seen;
+        Entries result = seen;
         for (MappedField field : rows) {
             Value value = field.shape()
                     .read(
                             document.at(field.place()),
                             block(like, field.block()),
                             field.attribute().name());
-            read = with(read, field.path(), value);
+            result = with(result, field.path(), value);
         }
-        return read;
+        return result;
     }
 
-    /** The same document without the fields of these rows, and without objects that are empty then. */
+    /**
+     * Removes this table's fields from the document, along with any objects that become empty, and returns the
+     * document.
+     */
     ObjectNode without(ObjectNode document) {
         for (MappedField field : rows) {
             String holder = field.holder();
@@ -80,7 +83,7 @@ record FieldTable(List<MappedField> rows) {
         return document;
     }
 
-    /** Where the engine keeps an attribute that is to be taken out as a whole. */
+    /** Returns the JSON pointer of an attribute's field, so that the field can be removed. */
     Optional<String> place(String attribute) {
         return rows.stream()
                 .filter(field -> field.path().equals(attribute))

@@ -18,14 +18,17 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code ContainerSpec.Secrets} and {@code Configs}: contents as files in a task, both ways; pure. */
+/**
+ * Reads and writes {@code ContainerSpec.Secrets} and {@code Configs}, which mount secrets and configs as files in a
+ * task. Stateless.
+ */
 public final class FileMapper {
 
     private static final String USUAL_MODE = "0444";
 
     private FileMapper() {}
 
-    /** The contents that a body refers to. */
+    /** Returns the secrets and configs that a body refers to. */
     public static SortedSet<Address> needs(Entries body) {
         SortedSet<Address> needs = new TreeSet<>();
         for (ContentKind sort : ContentKind.values()) {
@@ -34,7 +37,10 @@ public final class FileMapper {
         return needs;
     }
 
-    /** The references of a spec to contents of a kind, in its order; that of its credential spec, which is no file, comes last. */
+    /**
+     * Returns a spec's references to secrets or configs, in order. The credential spec's config, which is not a file,
+     * comes last.
+     */
     static List<String> sources(Entries spec, ContentKind sort) {
         List<String> sources = new ArrayList<>();
         blocks(spec, sort).forEach(each -> Values.textOf(each, "source").ifPresent(sources::add));
@@ -44,7 +50,7 @@ public final class FileMapper {
         return sources;
     }
 
-    /** The same body with what the swarm would choose for what is left out, files in the order of their targets. */
+    /** Returns the body with the swarm's defaults filled in and its files sorted by target. */
     static Entries settled(Entries body) {
         Entries settled = body;
         for (ContentKind sort : ContentKind.values()) {
@@ -68,9 +74,9 @@ public final class FileMapper {
     }
 
     /**
-     * Writes the files of a spec. What is the runtime's stays.
+     * Writes the files of a spec. Configs with a runtime target are kept.
      *
-     * @param contents for each kind, ids and names by the references of the spec
+     * @param contents the ID and name of each secret and config, by kind and reference in the spec
      */
     static void write(ObjectNode container, Entries spec, Map<ContentKind, Map<String, Entries>> contents) {
         for (ContentKind sort : ContentKind.values()) {
@@ -108,9 +114,9 @@ public final class FileMapper {
     }
 
     /**
-     * What an engine tells of the files.
+     * Reads the files from an engine's document.
      *
-     * @param references what the spec calls a content, by its id
+     * @param references the spec's references to secrets and configs, by ID
      */
     static void read(JsonNode container, Map<String, String> references, ObservedValues seeing) {
         for (ContentKind sort : ContentKind.values()) {

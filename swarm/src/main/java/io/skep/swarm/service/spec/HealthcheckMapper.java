@@ -10,7 +10,10 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code ContainerSpec.Healthcheck}, both ways; pure. A task runs for the swarm only once it is healthy. */
+/**
+ * Reads and writes {@code ContainerSpec.Healthcheck}. The swarm considers a task running only once it is healthy.
+ * Stateless.
+ */
 final class HealthcheckMapper {
 
     private static final Set<String> FORMS = Set.of("CMD", "CMD-SHELL", "NONE");

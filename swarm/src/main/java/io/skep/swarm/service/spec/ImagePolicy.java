@@ -6,13 +6,16 @@ import io.skep.swarm.image.ImageName;
 import java.util.List;
 import java.util.Locale;
 
-/** When a registry is asked which image a name stands for; Docker's words of {@code docker stack deploy --resolve-image}. */
+/**
+ * Determines when an image is resolved to a digest. The values match those of {@code docker stack deploy
+ * --resolve-image}.
+ */
 public enum ImagePolicy {
-    /** The name goes to the swarm as it is written. */
+    /** Sends the image name to the swarm as written. */
     NEVER,
-    /** When another name is written than before. */
+    /** Resolves the image when its name changes in the topology. */
     CHANGED,
-    /** At every plan. */
+    /** Resolves the image on every plan. */
     ALWAYS;
 
     static final List<String> WORDS = List.of("changed", "always", "never");
@@ -21,7 +24,7 @@ public enum ImagePolicy {
         return valueOf(Values.textOf(spec, "resolve_image").orElse("changed").toUpperCase(Locale.ROOT));
     }
 
-    /** Whether apply asks what the plan could not find out. */
+    /** Returns whether apply must resolve the image because the plan did not. */
     public boolean asks(ImageName wanted, String running) {
         return this != NEVER && !wanted.exact() && !wanted.equals(new ImageName(running).bare());
     }

@@ -12,19 +12,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Attributes that are a list or a map here and a list of something else in the engine's documents. */
+/**
+ * Codecs for attributes that are a list or a map in the topology, and a list with a different element format in the
+ * Engine API.
+ */
 enum ListCodec implements FieldCodec {
-    /** Host names and addresses, {@code db:10.0.0.5} here and {@code 10.0.0.5 db} there. */
+    /** Host entries: {@code db:10.0.0.5} in the topology and {@code 10.0.0.5 db} in the API. */
     HOSTS,
-    /** Limits of a process by their names, {@code soft:hard}. */
+    /** Process limits by name, written as {@code soft:hard}. */
     ULIMITS,
-    /** Amounts of what nodes say they have, by kind. */
+    /** Amounts of the generic resources that nodes advertise, by kind. */
     GENERIC,
-    /** What tasks are spread over, the first first. */
+    /** Spread preferences, in order of precedence. */
     SPREADS,
-    /** Operating systems and processors, {@code linux/amd64}. */
+    /** Platforms such as {@code linux/amd64}. */
     PLATFORMS,
-    /** Options of a mount, each a list of its own there. */
+    /** Mount options. The API wraps each option in its own list. */
     OPTIONS;
 
     @Override
@@ -106,7 +109,7 @@ enum ListCodec implements FieldCodec {
         };
     }
 
-    /** One number where both limits are the same. */
+    /** Shortens {@code soft:hard} to a single number if both limits are equal. */
     static String shortest(String amounts) {
         String[] sides = halves(amounts, ":");
         return sides[0].equals(sides[1]) ? sides[0] : amounts;
@@ -117,7 +120,7 @@ enum ListCodec implements FieldCodec {
                 shortest(limit.path("Soft").asLong() + ":" + limit.path("Hard").asLong()));
     }
 
-    /** Both sides of the first separator; the whole twice where there is none. */
+    /** Splits at the first separator. Returns the whole text twice if there is no separator. */
     private static String[] halves(String text, String separator) {
         int at = text.indexOf(separator);
         return at < 0 ? new String[] {text, text} : new String[] {text.substring(0, at), text.substring(at + 1)};

@@ -3,24 +3,24 @@ package io.skep.swarm.service.spec;
 import io.skep.plans.schema.Attribute;
 
 /**
- * An attribute that is one field of the engine's documents.
+ * An attribute that maps to a single field of an Engine API document.
  *
- * @param block the block it is written in, {@code resources.limits}; empty for the resource or outermost block itself
- * @param place where the engine keeps it, a JSON Pointer (RFC 6901) into the document
+ * @param block the path of the enclosing block, such as {@code resources.limits}, or an empty string for the top level
+ * @param place the field's location in the document, as a JSON Pointer (RFC 6901)
  */
 record MappedField(String block, Attribute attribute, String place, FieldCodec shape) {
 
-    /** The attribute with its block: {@code health.start_interval}. */
+    /** Returns the attribute's full path, such as {@code health.start_interval}. */
     String path() {
         return block.isEmpty() ? attribute.name() : block + "." + attribute.name();
     }
 
-    /** The pointer of the object that holds it; empty for the document itself. */
+    /** Returns the pointer to the object that contains the field, or an empty string for the document's root. */
     String holder() {
         return place.substring(0, place.lastIndexOf('/'));
     }
 
-    /** Its name in that object. */
+    /** Returns the field's name in its parent object. */
     String key() {
         return place.substring(place.lastIndexOf('/') + 1);
     }

@@ -13,7 +13,10 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code Mode}: how many tasks there are and whether they end by themselves, both ways; pure. */
+/**
+ * Reads and writes {@code Mode}, which defines how many tasks a service has and whether they run to completion.
+ * Stateless.
+ */
 public final class ModeMapper {
 
     private static final String JOB = "replicated-job";
@@ -21,24 +24,26 @@ public final class ModeMapper {
 
     private ModeMapper() {}
 
-    /** Whether there is one task a node. */
+    /** Returns whether the service runs one task per node. */
     public static boolean global(Entries spec) {
         return word(spec).equals("global") || word(spec).equals(EVERYWHERE_JOB);
     }
 
-    /** Whether its tasks do something and end. */
+    /** Returns whether the service's tasks run to completion. */
     public static boolean job(Entries spec) {
         return word(spec).equals(JOB) || word(spec).equals(EVERYWHERE_JOB);
     }
 
-    /** Tells what a job cannot have; the engine would refuse it, late. */
+    /**
+     * Reports settings that are invalid for the service's mode. The engine would otherwise reject them during apply.
+     */
     public static void check(EvaluatedBlock item) {
         Entries body = item.body();
         Diagnostics problems = item.problems();
         if (Values.longOf(body, "max_concurrent").isPresent() && !word(body).equals(JOB)) {
             problems.error(
-                    "Only a job",
-                    item.address() + ": max_concurrent is for mode = \"" + JOB + "\".",
+                    "Attribute requires a job",
+                    item.address() + ": max_concurrent is valid only with mode = \"" + JOB + "\".",
                     item.written().getOrDefault("max_concurrent", item.place()));
         }
         if (!job(body)) {
@@ -47,21 +52,20 @@ public final class ModeMapper {
         for (String block : List.of("update", "rollback")) {
             if (!Values.entriesOf(body, block).entries().isEmpty()) {
                 problems.error(
-                        "Not for a job",
-                        item.address() + ": the tasks of a job end by themselves, so there is no " + block + " {}.",
+                        "Invalid setting for a job",
+                        item.address() + ": a job cannot have the block " + block + " {} because its tasks run to completion.",
                         item.written().getOrDefault(block, item.place()));
             }
         }
         if (condition(body).filter("any"::equals).isPresent()) {
             problems.error(
-                    "Not for a job",
-                    item.address()
-                            + ": with condition = \"any\" a job would never end; write \"on-failure\" or \"none\".",
+                    "Invalid setting for a job",
+                    item.address() + ": a job with condition = \"any\" would never finish. Use \"on-failure\" or \"none\".",
                     item.written().getOrDefault("restart", item.place()));
         }
     }
 
-    /** A spec with what its mode means for what is left out. */
+    /** Returns the spec with the defaults that depend on its mode filled in. */
     static Entries settled(Entries body) {
         Entries spec = global(body) ? body.with("replicas", Value.NOTHING) : body;
         if (word(spec).equals(JOB) && Values.longOf(spec, "max_concurrent").isEmpty()) {
@@ -95,7 +99,7 @@ public final class ModeMapper {
                 .number("max_concurrent", job.path("MaxConcurrent"));
     }
 
-    /** Whether a service that is there is a job. */
+    /** Returns whether an Engine API service spec describes a job. */
     static boolean job(JsonNode service) {
         return Set.of(JOB, EVERYWHERE_JOB).contains(seen(service.path("Mode")));
     }

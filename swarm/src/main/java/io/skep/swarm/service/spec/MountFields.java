@@ -12,9 +12,11 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * The fields of a mount that swarms keep. Source: the Engine API's documents of 1.40 to 1.55, definition {@code Mount}, without what the
- * managers of every version leave out before they store it (moby's daemon/cluster/convert/container.go, 19.03 to 29.7): {@code Consistency},
- * and of {@code BindOptions} all but these two. They refuse the type {@code image}.
+ * The mount fields that a swarm stores. Source: the {@code Mount} definition in Engine API 1.40 to 1.55.
+ *
+ * <p>Fields that managers of every version drop before storing a spec are omitted (see moby's
+ * daemon/cluster/convert/container.go, 19.03 to 29.7). These are {@code Consistency} and all {@code BindOptions} except
+ * the two listed here. Managers reject the mount type {@code image}.
  */
 final class MountFields {
 

@@ -14,12 +14,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code ContainerSpec.Mounts}, both ways; pure. What the spec does not know of a mount stays. */
+/** Reads and writes {@code ContainerSpec.Mounts}, preserving mount fields that skep does not know. Stateless. */
 final class MountMapper {
 
     private MountMapper() {}
 
-    /** Mounts in the order of their targets, as the engine keeps whatever order it is given. */
+    /** Sorts mounts by target, because the engine keeps whatever order it is given. */
     static List<Entries> sorted(List<Value> mounts) {
         return mounts.stream()
                 .filter(Entries.class::isInstance)
@@ -56,7 +56,7 @@ final class MountMapper {
         seeing.blocks("mount", sorted(mounts));
     }
 
-    /** What is there of a mount beside the fields that are written anew. */
+    /** Returns a copy of the existing mount at a target, without the fields that skep writes. */
     private static ObjectNode unknown(JsonNode mounts, String target) {
         for (JsonNode mount : mounts) {
             if (mount instanceof ObjectNode object

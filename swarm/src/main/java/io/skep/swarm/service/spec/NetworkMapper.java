@@ -20,12 +20,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code TaskTemplate.Networks}: the networks tasks join, plain ones and those with names or options; both ways; pure. */
+/**
+ * Reads and writes {@code TaskTemplate.Networks}, the networks that tasks attach to, with or without aliases and
+ * options. Stateless.
+ */
 public final class NetworkMapper {
 
     private NetworkMapper() {}
 
-    /** The ids of the networks that a service is on. */
+    /** Returns the IDs of the networks that a service is attached to. */
     public static List<String> ids(JsonNode service) {
         List<String> ids = new ArrayList<>();
         service.path("Spec")
@@ -35,7 +38,7 @@ public final class NetworkMapper {
         return ids;
     }
 
-    /** What a spec calls the networks it joins, each once. */
+    /** Returns a spec's network references, without duplicates. */
     public static List<String> references(Entries spec) {
         return Stream.concat(
                         Values.textsOf(spec, "networks").stream(),
@@ -44,14 +47,14 @@ public final class NetworkMapper {
                 .toList();
     }
 
-    /** The networks that a body refers to. */
+    /** Returns the addresses of the networks that a body refers to. */
     public static List<Address> needs(Entries body) {
         return references(body).stream()
                 .map(each -> ObjectNames.referred("network", each))
                 .toList();
     }
 
-    /** Blocks in one order, as theirs means nothing. */
+    /** Sorts the {@code network} blocks, because their order has no meaning. */
     static Entries settled(Entries body) {
         List<Value> sorted = new ArrayList<>(blocks(body));
         sorted.sort(Comparator.comparing(block -> block instanceof Entries entries ? source(entries) : ""));
@@ -59,11 +62,11 @@ public final class NetworkMapper {
     }
 
     /**
-     * Writes the networks in the order they are in already, then new ones. Aliases that somebody else gave one that is
-     * wanted plain are kept.
+     * Writes the existing attachments in their current order, followed by new ones. If a network has no block in the
+     * spec, aliases that another tool set are kept.
      *
-     * @param ids by what the spec calls them
-     * @param formers ids of networks that were replaced, which are left once every service is on those in their place
+     * @param ids the network IDs, by reference in the spec
+     * @param formers the IDs of deposed networks, which stay attached until every service is on their replacements
      */
     static void write(ObjectNode task, Entries spec, Map<String, String> ids, Set<String> formers) {
         ArrayNode documents = EngineJson.array();
@@ -101,9 +104,9 @@ public final class NetworkMapper {
     }
 
     /**
-     * What an engine tells of them. Where it is on a network and on what that was before, it counts as being on one.
+     * Reads the attachments from an engine's document. A network and its deposed predecessor count as one attachment.
      *
-     * @param names by id
+     * @param names the network names, by ID
      */
     static void read(JsonNode task, Entries like, Map<String, String> names, ObservedValues seeing) {
         List<String> plain = new ArrayList<>();
@@ -132,7 +135,7 @@ public final class NetworkMapper {
         seeing.put("networks", Values.texts(sorted(plain))).blocks("network", blocks);
     }
 
-    /** What the spec calls the network of this name; the name where it does not. */
+    /** Returns the spec's reference to the network with this name, or the name itself if the spec has none. */
     private static String called(String name, Entries like) {
         return references(like).stream()
                 .filter(each -> each.equals(name)

@@ -12,12 +12,18 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes out of a document what was asked for once and is no longer, so that the engine's own default holds again; pure. */
+/**
+ * Removes fields from a document after they are deleted from the topology, so that the engine's defaults apply again.
+ * Stateless.
+ */
 public final class RemovedFields {
 
     private static final String ATTRIBUTES = "attributes";
 
-    /** Where each attribute that has no value of its own is kept. A block goes as a whole and is written anew where any of it stays. */
+    /**
+     * The JSON pointers of the blocks, which have no single field. A block is removed as a whole, and any part of it
+     * that remains in the spec is written again.
+     */
     private static final Map<String, String> PLACES = Map.ofEntries(
             Map.entry("health", "/TaskTemplate/ContainerSpec/Healthcheck"),
             Map.entry("dns", "/TaskTemplate/ContainerSpec/DNSConfig"),
@@ -30,7 +36,7 @@ public final class RemovedFields {
 
     private RemovedFields() {}
 
-    /** The labels and attributes of which a difference says that they are to go. */
+    /** Returns the labels and attributes that the differences delete. */
     public static Entries of(List<Difference> differences) {
         List<String> attributes = differences.stream()
                 .filter(each -> each.after() instanceof Value.Nothing)
@@ -43,7 +49,7 @@ public final class RemovedFields {
         return attributes.isEmpty() ? labels : labels.with(ATTRIBUTES, Values.texts(attributes));
     }
 
-    /** Takes them out; to be called before the wanted spec is written. */
+    /** Removes the labels and attributes from a document. Call this before writing the desired spec. */
     public static void from(ObjectNode document, Entries dropped) {
         for (String attribute : Values.textsOf(dropped, ATTRIBUTES)) {
             String place = place(attribute).orElse("/");

@@ -13,27 +13,27 @@ import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Attributes that are a plain value in the engine's documents, or plain values. */
+/** Codecs for attributes that are a scalar, or a list or map of scalars, in the Engine API. */
 enum ScalarCodec implements FieldCodec {
     /** A string. */
     TEXT,
-    /** A string that the engine keeps as base64. */
+    /** A string that the API encodes as base64. */
     BASE64,
-    /** A whole number. */
+    /** An integer. */
     NUMBER,
-    /** A file's permissions, in octal digits here and a number there. */
+    /** File permissions: octal digits in the topology and a number in the API. */
     OCTAL,
-    /** Processors, in thousand millionths there. */
+    /** A CPU count, which the API expresses in billionths of a CPU. */
     CPUS,
-    /** A truth value that the engine leaves out where it is false. */
+    /** A boolean that the engine omits if it is false. */
     TRUTH,
-    /** A truth value of which false is something else than nothing. */
+    /** A boolean for which false differs from unset. */
     CHOICE,
-    /** A duration, as nanoseconds. */
+    /** A duration, which the API expresses in nanoseconds. */
     NANOS,
-    /** A list of strings in its order. */
+    /** An ordered list of strings. */
     TEXTS,
-    /** A list of strings whose order means nothing: kept sorted. */
+    /** A list of strings whose order has no meaning. It is kept sorted. */
     NAMES,
     /** A map of strings. */
     MAP;

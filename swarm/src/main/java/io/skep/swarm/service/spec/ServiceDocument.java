@@ -18,21 +18,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A service as the engine's documents say it, both ways; pure. Only paths that the spec names are written, so that a field
- * skep does not know survives an update.
+ * Converts a service's spec to and from its Engine API document. Only the fields that the spec sets are written, so
+ * fields that skep does not know survive an update. Stateless.
  */
 public final class ServiceDocument {
 
     private ServiceDocument() {}
 
-    /** Makes a spec whole: what no default can say. */
+    /** Puts a spec in canonical form, and fills in the defaults that the schema cannot express. */
     public static Entries settled(Entries body) {
         Entries spec = body.with("port", items(EndpointMapper.sorted(Values.itemsOf(body, "port"))))
                 .with("mount", items(MountMapper.sorted(Values.itemsOf(body, "mount"))));
         return ModeMapper.settled(NetworkMapper.settled(FileMapper.settled(limits(spec))));
     }
 
-    /** A limit of which both sides are one number is kept as that number. */
+    /** Shortens each ulimit with equal soft and hard limits to a single number. */
     private static Entries limits(Entries body) {
         TreeMap<String, String> limits = new TreeMap<>(Values.textMapOf(body, "ulimits"));
         if (limits.isEmpty()) {
@@ -43,9 +43,9 @@ public final class ServiceDocument {
     }
 
     /**
-     * Writes the wanted spec into the current document, an empty one for a new service.
+     * Writes the desired spec into the current document, which is empty for a new service.
      *
-     * @param references what the spec's references mean
+     * @param references the swarm objects that the spec's references resolve to
      */
     public static ObjectNode patch(
             ObjectNode current, Address address, Entries spec, ServiceReferences references, Ownership ownership) {
@@ -66,10 +66,10 @@ public final class ServiceDocument {
     }
 
     /**
-     * What an engine tells of a service, named as in the spec.
+     * Reads a service's observed state from an engine's document, using the spec's attribute names.
      *
-     * @param networkNames names by id
-     * @param contents what the spec calls secrets and configs, by id
+     * @param networkNames the network names, by ID
+     * @param contents the spec's references to secrets and configs, by ID
      */
     public static Entries seen(
             JsonNode service, Entries like, Map<String, String> networkNames, Map<String, String> contents) {
@@ -85,12 +85,12 @@ public final class ServiceDocument {
         ModeMapper.read(spec, seeing);
         NetworkMapper.read(task, like, networkNames, seeing);
         seeing.put("labels", OwnerLabels.seen(spec.path("Labels")))
-                // The swarm does not keep these.
+                // The swarm does not store these attributes.
                 .put("wait", like.get("wait"))
                 .put("resolve_image", like.get("resolve_image"))
                 .put("registry_auth", like.get("registry_auth"));
         Entries seen = ServiceSchema.FIELDS.read(spec, like, seeing.entries());
-        // Whoever has tasks made anew counts it up; only a number that was asked for says anything.
+        // Every forced update increments this counter, so it is compared only if the spec sets it.
         return like.entries().containsKey("force_update") ? seen : seen.with("force_update", Value.NOTHING);
     }
 

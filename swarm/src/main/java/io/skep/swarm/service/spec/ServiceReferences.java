@@ -15,19 +15,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the references of a service mean in the swarm at this moment.
+ * The swarm objects that a service's references currently resolve to.
  *
- * @param networks the ids of its networks, by what it calls them
- * @param formerNetworks the ids of what these were before, on which it stays until all services have moved
- * @param contents ids and names of its secrets and configs, by kind and reference
+ * @param networks the network IDs, by reference
+ * @param formerNetworks the IDs of deposed networks, which stay attached until all services have moved to their
+ *     replacements
+ * @param contents the ID and name of each secret and config, by kind and reference
  */
 public record ServiceReferences(
         Map<String, String> networks, Set<String> formerNetworks, Map<ContentKind, Map<String, Entries>> contents) {
 
-    /** A service that refers to nothing. */
+    /** The references of a service that uses no networks, secrets or configs. */
     static final ServiceReferences NONE = new ServiceReferences(Map.of(), Map.of());
 
-    /** Where no network was replaced. */
+    /** Creates references without deposed networks. */
     public ServiceReferences(Map<String, String> networks, Map<ContentKind, Map<String, Entries>> contents) {
         this(networks, Set.of(), contents);
     }
@@ -45,7 +46,7 @@ public record ServiceReferences(
         return new ServiceReferences(Networks.ids(manager, window, networks), Networks.formers(window, networks), contents);
     }
 
-    /** What a spec calls the secrets and configs it refers to, by their ids. */
+    /** Returns a spec's references to secrets and configs, by object ID. */
     public static Map<String, String> byId(ReadContext window, Entries spec) {
         Map<String, String> references = new HashMap<>();
         for (ContentKind sort : ContentKind.values()) {

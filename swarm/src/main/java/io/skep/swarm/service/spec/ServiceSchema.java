@@ -12,7 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** What may be written in the block {@code service}. */
+/** The schema of the {@code service} block. */
 public final class ServiceSchema {
 
     private static final Type TEXT = new Type.Text();
@@ -21,7 +21,7 @@ public final class ServiceSchema {
     private static final Type TEXTS = new Type.ListOf(TEXT, true);
     private static final Value NO_ITEMS = Values.texts(List.of());
 
-    /** Attributes that are one field of the service's spec each. */
+    /** The attributes that each map to a single field of the Engine API's service spec. */
     static final FieldTable FIELDS = ContainerFields.TABLE.and(TaskFields.TABLE);
 
     private static final Schema NETWORK = Schema.of(
@@ -47,8 +47,8 @@ public final class ServiceSchema {
 
     private static Schema file(String kind, String usual) {
         return Schema.of(
-                required("source", new Type.Reference(kind), "What the file holds: " + kind + ".NAME."),
-                optional("target", TEXT, "Its path in the container; " + usual + " when left out."),
+                required("source", new Type.Reference(kind), "The source of the file's content: " + kind + ".NAME."),
+                optional("target", TEXT, "The file's path in the container. Default: " + usual + "."),
                 defaulted("uid", TEXT, Values.text("0"), "The user ID of the file's owner."),
                 defaulted("gid", TEXT, Values.text("0"), "The file's group ID."),
                 defaulted("mode", MODE, Values.text("0444"), "The file's permissions, in octal."));

@@ -11,20 +11,23 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reading services and their tasks through a manager. */
+/** Reads services and their tasks through a manager. */
 public final class Services {
 
     private Services() {}
 
-    /** The service of exactly this name. */
+    /** Returns the service with exactly this name, if it exists. */
     public static Optional<ObjectNode> find(EngineReader manager, String name) throws RemoteException, InterruptedException {
-        // The engine also answers to the beginning of an id.
+        // The engine also matches ID prefixes.
         return manager.find(ApiPath.to("/services", name))
                 .filter(service ->
                         service.path("Spec").path("Name").asString("").equals(name));
     }
 
-    /** Every task of a service that the swarm remembers, also of one that was removed: a filter would then be refused. */
+    /**
+     * Returns all tasks of a service, including its history. The tasks are filtered locally, because the engine rejects
+     * a filter that names a removed service.
+     */
     public static List<TaskSnapshot> remembered(EngineReader manager, String id) throws RemoteException, InterruptedException {
         List<TaskSnapshot> sights = new ArrayList<>();
         for (ObjectNode task : manager.list(ApiPath.to("/tasks"))) {
@@ -35,7 +38,7 @@ public final class Services {
         return sights;
     }
 
-    /** The tasks that were made for the service's present spec. */
+    /** Returns the tasks that were created for the service's current spec. */
     public static List<TaskSnapshot> current(EngineReader manager, String id) throws RemoteException, InterruptedException {
         SortedMap<String, List<String>> filters =
                 new TreeMap<>(Map.of("service", List.of(id), "_up-to-date", List.of("true")));

@@ -11,8 +11,8 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * The fields of {@code TaskTemplate} around the container: where tasks run and what they may use. Source: the Engine API's
- * documents of 1.40 to 1.48, definition {@code TaskSpec}.
+ * The fields of {@code TaskTemplate} outside the container spec, which define where tasks run and which resources they
+ * may use. Source: the {@code TaskSpec} definition in Engine API 1.40 to 1.48.
  */
 final class TaskFields {
 
@@ -23,7 +23,7 @@ final class TaskFields {
     private static final Type NAMES = new Type.ListOf(TEXT, false);
     private static final Type ORDERED = new Type.ListOf(TEXT, true);
     private static final Type PLATFORMS = new Type.ListOf(
-            new Type.Form("[a-z0-9]+/[a-z0-9_]+", "an operating system and a processor such as \"linux/amd64\""),
+            new Type.Form("[a-z0-9]+/[a-z0-9_]+", "an operating system and an architecture such as \"linux/amd64\""),
             false);
     private static final Value NONE = Values.texts(List.of());
 

@@ -4,13 +4,13 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A task as one reading shows it.
+ * The state of a task at one moment.
  *
- * @param slot which of the service's places it fills: a number, or the node of a global service
- * @param state {@code new pending ... running complete failed rejected shutdown}
- * @param desired what the swarm wants of it
- * @param error the engine's own words, empty where all is well
- * @param process the first process of its container, as its host counts them; 0 where there is none
+ * @param slot the slot number, or the node ID for a task of a global service
+ * @param state the current state: {@code new pending ... running complete failed rejected shutdown}
+ * @param desired the desired state
+ * @param error the engine's error message, or an empty string
+ * @param process the host PID of the container's main process, or 0 if there is none
  */
 public record TaskSnapshot(String id, String slot, String nodeId, String state, String desired, String error, long process) {
 
@@ -31,17 +31,17 @@ public record TaskSnapshot(String id, String slot, String nodeId, String state, 
                 status.path("ContainerStatus").path("PID").asLong(0));
     }
 
-    /** Whether it failed or could not be started. */
+    /** Returns whether the task failed or was rejected. */
     public boolean broken() {
         return BROKEN.contains(state);
     }
 
-    /** Whether it runs, healthy, and is meant to. */
+    /** Returns whether the task is running, healthy and meant to keep running. */
     public boolean running() {
         return state.equals("running") && desired.equals("running");
     }
 
-    /** Whether it waits for a node, and the swarm says why. */
+    /** Returns whether the task is waiting for a node and the swarm has reported why. */
     public boolean homeless() {
         return WAITING.contains(state) && !error.isEmpty();
     }

@@ -8,7 +8,7 @@ import io.skep.swarm.document.ObservedValues;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code TaskTemplate} around the container: restart and log; both ways; pure. */
+/** Reads and writes the restart policy and log driver in {@code TaskTemplate}. Stateless. */
 final class TaskTemplateMapper {
 
     private TaskTemplateMapper() {}
@@ -30,7 +30,12 @@ final class TaskTemplateMapper {
         }
     }
 
-    /** @param job whether its tasks end by themselves: of these an engine starts those again that failed, though it says "any" or nothing */
+    /**
+     * Reads the restart policy and the log driver.
+     *
+     * @param job whether the service is a job; the engine restarts only a job's failed tasks, even if the condition is
+     *     "any" or unset
+     */
     static void read(JsonNode task, boolean job, Entries like, ObservedValues seeing) {
         Entries restart = Values.entriesOf(like, "restart");
         JsonNode policy = task.path("RestartPolicy");

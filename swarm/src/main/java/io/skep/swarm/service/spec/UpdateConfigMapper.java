@@ -10,7 +10,7 @@ import java.math.BigDecimal;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code UpdateConfig} and {@code RollbackConfig}, both ways; pure. */
+/** Reads and writes {@code UpdateConfig} and {@code RollbackConfig}. Stateless. */
 final class UpdateConfigMapper {
 
     private UpdateConfigMapper() {}
@@ -47,7 +47,7 @@ final class UpdateConfigMapper {
             return seeing;
         }
         seeing.put("parallelism", Values.number(document.path("Parallelism").asLong(0)))
-                // The engine leaves out a delay of nothing.
+                // The engine omits a delay of zero.
                 .put("delay", Durations.seen(document.path("Delay").asLong(0), like, "delay"))
                 .text("failure_action", document.path("FailureAction"))
                 .nanos("monitor", document.path("Monitor"), like)

@@ -33,12 +33,12 @@ class ConstraintTest {
         "node.platform.os==linux, true",
         "node.platform.arch==arm64, false",
     })
-    void a_constraint_is_read_as_the_scheduler_does(String text, boolean fits) {
+    void evaluates_constraints_like_the_scheduler(String text, boolean fits) {
         assertThat(Constraint.parse(text).orElseThrow().fits(EngineJson.parse(NODE))).isEqualTo(fits);
     }
 
     @Test
-    void only_nodes_that_are_ready_and_active_count() {
+    void only_ready_and_active_nodes_are_eligible() {
         ObjectNode ready = (ObjectNode) EngineJson.parse(NODE);
         ObjectNode down = ready.deepCopy();
         ((ObjectNode) down.path("Status")).put("State", "down");

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** When the tasks of a service are evenly spread. */
+/** Tests when the tasks of a service count as evenly spread. */
 class TaskSpreadTest {
 
     private final List<ObjectNode> nodes = new ArrayList<>();
@@ -27,7 +27,7 @@ class TaskSpreadTest {
     }
 
     @Test
-    void only_nodes_that_may_have_its_tasks_count() {
+    void ignores_ineligible_nodes() {
         node("a", "x", 2);
         node("b", "y", 0);
 
@@ -42,7 +42,7 @@ class TaskSpreadTest {
     }
 
     @Test
-    void a_node_without_room_for_one_more_lacks_none() {
+    void ignores_nodes_without_capacity_for_another_task() {
         node("a", "x", 4);
         node("b", "x", 1);
         node("c", "x", 2);
@@ -61,7 +61,7 @@ class TaskSpreadTest {
     }
 
     @Test
-    void what_a_service_is_to_be_spread_over_comes_before_its_nodes() {
+    void applies_spread_preferences_before_comparing_nodes() {
         node("a", "x", 3);
         node("b", "y", 1);
         node("c", "y", 1);
@@ -74,7 +74,7 @@ class TaskSpreadTest {
     }
 
     @Test
-    void tasks_that_are_over_and_those_of_others_do_not_count() {
+    void ignores_finished_tasks_and_tasks_of_other_services() {
         node("a", "x", 1);
         node("b", "x", 0);
         tasks.add((ObjectNode) EngineJson.parse("{\"ServiceID\":\"s\",\"NodeID\":\"a\",\"DesiredState\":\"shutdown\"}"));
@@ -88,7 +88,7 @@ class TaskSpreadTest {
         return TaskSpread.of(service, nodes, tasks);
     }
 
-    /** A node of 1000 bytes and two processors, where each task reserves 100 bytes. */
+    /** Adds a node with 999 bytes of memory and two CPUs, and tasks on it that each reserve 100 bytes. */
     private void node(String id, String zone, int count) {
         nodes.add((ObjectNode) EngineJson.parse("""
                 {"ID":"%s","Spec":{"Role":"worker","Availability":"active","Labels":{"zone":"%s"}},

@@ -24,7 +24,7 @@ class DnsProbeTest {
     private static final String FAILED = " 12 67 81 82 00 01 00 00 00 00 00 00 03 77 65 62\n 00 00 01 00 01\n";
 
     @Test
-    void the_question_is_put_by_one_command_that_only_reads_in_the_tasks_network_namespace() {
+    void queries_with_one_read_only_command_in_the_task_network_namespace() {
         assertThat(DnsQuery.to(4711, "web.shop").changes()).isFalse();
         assertThat(DnsQuery.to(4711, "web.shop"))
                 .hasToString(
@@ -35,7 +35,7 @@ class DnsProbeTest {
     }
 
     @Test
-    void a_reply_is_read_from_its_bytes() {
+    void parses_a_reply() {
         assertThat(DnsQuery.reply(ONE_ADDRESS)).contains(new DnsQuery.Reply(0, 1));
         assertThat(DnsQuery.reply(UNKNOWN)).contains(new DnsQuery.Reply(3, 0));
         assertThat(DnsQuery.reply("")).isEmpty();
@@ -43,14 +43,14 @@ class DnsProbeTest {
     }
 
     @Test
-    void a_name_that_resolves_is_told() throws Exception {
+    void reports_a_name_that_resolves() throws Exception {
         assertThat(said(Optional.of(new CommandResult(0, ONE_ADDRESS, ""))))
                 .contains("the name web resolves in its task on a")
                 .noneMatch(line -> line.contains("does not resolve"));
     }
 
     @Test
-    void a_name_server_that_does_not_answer_is_a_warning_with_what_to_use_instead() throws Exception {
+    void warns_and_suggests_a_workaround_when_the_name_server_does_not_respond() throws Exception {
         assertThat(said(Optional.of(new CommandResult(1, "", "bash: connect: Connection refused\nmore"))))
                 .contains("warning: service web runs, but its name does not resolve in its task on a:"
                         + " the engine's name server at 127.0.0.11 does not answer there (bash: connect: Connection refused);"
@@ -60,7 +60,7 @@ class DnsProbeTest {
     }
 
     @Test
-    void a_name_that_is_unknown_on_the_network_is_a_warning() throws Exception {
+    void warns_when_the_name_is_unknown_on_the_network() throws Exception {
         assertThat(said(Optional.of(new CommandResult(0, UNKNOWN, ""))))
                 .anyMatch(line -> line.startsWith("warning: service web runs, but its name does not resolve")
                         && line.contains("port 7946, TCP and UDP"));
@@ -69,7 +69,7 @@ class DnsProbeTest {
     }
 
     @Test
-    void a_service_on_no_network_is_not_asked_for() throws Exception {
+    void skips_the_query_for_a_service_without_networks() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(List.of()));
         assertThat(fleet.world.lines()).noneMatch(line -> line.contains("resolve"));

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Services whose tasks do something and end. */
+/** Tests services whose tasks run to completion. */
 class JobTest {
 
     private static final Address MIGRATE = Address.of("service", "migrate");
@@ -30,7 +30,7 @@ class JobTest {
     private final ServiceType type = new ServiceType();
 
     @Test
-    void a_job_is_done_when_so_many_tasks_are_complete_and_is_seen_as_asked_for() throws Exception {
+    void a_job_finishes_when_enough_tasks_complete_and_matches_its_spec() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Entries job = job(3);
 
@@ -48,7 +48,7 @@ class JobTest {
     }
 
     @Test
-    void a_job_on_every_node_has_no_number() throws Exception {
+    void a_global_job_has_no_replicas() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Entries job = ServiceDocument.settled(bare("global-job"));
 
@@ -63,7 +63,7 @@ class JobTest {
     }
 
     @Test
-    void a_task_that_runs_is_not_done_yet() {
+    void a_job_with_a_running_task_is_not_finished() {
         RolloutMonitor watch = new RolloutMonitor("migrate", job(1), Set.of(), START, _ -> {});
 
         assertThat(watch.judge(reading("running"), START.plusSeconds(9))).isEqualTo(new RolloutStatus.Underway());
@@ -71,7 +71,7 @@ class JobTest {
     }
 
     @Test
-    void a_job_whose_tasks_break_again_and_again_fails_in_words_of_its_own() throws Exception {
+    void reports_a_job_specific_error_when_tasks_keep_failing() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.swarmOf("a").lacks("tool:1");
 

@@ -18,7 +18,7 @@ class RolloutMonitorTest {
     private final List<String> told = new ArrayList<>();
 
     @Test
-    void tasks_that_run_are_believed_after_a_while() {
+    void converges_after_tasks_run_for_the_stability_period() {
         RolloutMonitor watch = watch(Set.of());
         assertThat(watch.judge(reading(1, running("t1", 1)), START)).isEqualTo(new RolloutStatus.Underway());
         assertThat(watch.judge(reading(1, running("t1", 1)), START.plusSeconds(4)))
@@ -28,7 +28,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void a_task_that_was_replaced_meanwhile_starts_the_wait_anew() {
+    void restarts_the_stability_period_when_a_task_is_replaced() {
         RolloutMonitor watch = watch(Set.of());
         watch.judge(reading(1, running("t1", 1)), START);
         assertThat(watch.judge(reading(1, running("t2", 1)), START.plusSeconds(6)))
@@ -38,13 +38,13 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void an_update_that_the_engine_watched_to_its_end_is_believed_at_once() {
+    void converges_immediately_when_the_engine_completed_the_update() {
         assertThat(watch(Set.of()).judge(updated("completed", running("t1", 1)), START))
                 .isEqualTo(new RolloutStatus.Converged());
     }
 
     @Test
-    void while_an_update_goes_on_running_tasks_are_not_enough() {
+    void does_not_converge_while_an_update_is_in_progress() {
         RolloutMonitor watch = watch(Set.of());
         watch.judge(updated("updating", running("t1", 1)), START);
         assertThat(watch.judge(updated("updating", running("t1", 1)), START.plusSeconds(20)))
@@ -52,7 +52,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void an_update_that_was_paused_or_rolled_back_has_failed_with_the_tasks_reasons() {
+    void fails_with_the_task_errors_when_an_update_is_paused_or_rolled_back() {
         Map<String, String> endings =
                 Map.of("paused", "paused", "rollback_completed", "rolled-back", "rollback_paused", "paused");
         endings.forEach((end, ending) -> {
@@ -60,14 +60,13 @@ class RolloutMonitorTest {
             watch.judge(updated("updating", broken("t1", 1, "task: non-zero exit (1)")), START);
             assertThat(watch.judge(updated(end), START.plusSeconds(1)))
                     .isEqualTo(new RolloutStatus.Failed(
-                            "Service web did not converge, the update ended as " + end
-                                    + " (said so): 0 of 1 tasks run. web.1 on charlie: failed: task: non-zero exit (1)",
+                            "Service web did not converge because the update ended in state " + end + " (said so): 0 of 1 tasks are running." + " web.1 on charlie: failed: task: non-zero exit (1)",
                             ending));
         });
     }
 
     @Test
-    void a_paused_update_whose_tasks_run_after_all_is_believed_after_a_while() {
+    void converges_when_the_tasks_of_a_paused_update_stay_running() {
         RolloutMonitor watch = watch(Set.of());
         assertThat(watch.judge(updated("paused", running("t1", 1)), START)).isEqualTo(new RolloutStatus.Underway());
         assertThat(watch.judge(updated("paused", running("t1", 1)), START.plusSeconds(5)))
@@ -75,7 +74,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void three_tasks_of_one_slot_broken_alike_are_enough() {
+    void fails_after_three_identical_failures_in_one_slot() {
         RolloutMonitor watch = watch(Set.of());
         for (int attempt = 1; attempt <= 2; attempt++) {
             assertThat(watch.judge(reading(1, broken("t" + attempt, 1, "oops 0123456789ab" + attempt)), START))
@@ -89,7 +88,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void one_broken_task_in_each_of_three_slots_may_be_a_network_on_its_way() {
+    void tolerates_one_failure_in_each_of_three_slots() {
         RolloutMonitor watch = watch(Set.of());
         assertThat(watch.judge(
                         reading(3, broken("t1", 1, "no net"), broken("t2", 2, "no net"), broken("t3", 3, "no net")),
@@ -98,7 +97,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void tasks_that_broke_before_prove_nothing() {
+    void ignores_tasks_that_failed_before_the_rollout() {
         RolloutMonitor watch = watch(Set.of("t1", "t2", "t3"));
         assertThat(watch.judge(reading(1, broken("t1", 1, "x"), broken("t2", 1, "x"), broken("t3", 1, "x")), START))
                 .isEqualTo(new RolloutStatus.Underway());
@@ -106,7 +105,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void nothing_going_forward_for_the_whole_wait_is_a_failure_and_progress_begins_it_anew() {
+    void times_out_without_progress_and_resets_the_timeout_on_progress() {
         RolloutMonitor watch = watch(Set.of());
         watch.judge(reading(2, task("t1", 1, "preparing", "")), START);
         watch.judge(reading(2, running("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(50));
@@ -114,24 +113,24 @@ class RolloutMonitorTest {
                 .isEqualTo(new RolloutStatus.Underway());
         assertThat(watch.judge(reading(2, running("t1", 1), task("t2", 2, "preparing", "")), START.plusSeconds(111)))
                 .isEqualTo(new RolloutStatus.Failed(
-                        "Service web did not converge, nothing went forward for 1m: 1 of 2 tasks run. web.2 on charlie: preparing",
+                        "Service web did not converge because it made no progress for 1m: 1 of 2 tasks are running." + " web.2 on charlie: preparing",
                         "not-converged"));
     }
 
     @Test
-    void tasks_that_run_at_every_reading_but_never_for_long_are_a_failure_in_the_end() {
+    void eventually_fails_when_tasks_never_stay_running() {
         RolloutMonitor watch = watch(Set.of());
         watch.judge(reading(1, running("t0", 1)), START);
         assertThat(watch.judge(reading(1, running("t1", 1)), START.plusSeconds(64)))
                 .isEqualTo(new RolloutStatus.Underway());
         assertThat(watch.judge(reading(1, running("t2", 1)), START.plusSeconds(66)))
                 .isEqualTo(new RolloutStatus.Failed(
-                        "Service web did not converge, its tasks do not keep running for 5s: 1 of 1 tasks run",
+                        "Service web did not converge because its tasks do not stay running for 5s:" + " 1 of 1 tasks are running",
                         "not-converged"));
     }
 
     @Test
-    void a_task_that_falls_over_three_times_between_readings_has_failed() {
+    void fails_when_a_task_crashes_three_times_between_snapshots() {
         RolloutMonitor watch = watch(Set.of());
         assertThat(watch.judge(
                         reading(1, broken("t1", 1, "x"), broken("t2", 1, "x"), broken("t3", 1, "x"), running("t4", 1)),
@@ -140,7 +139,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void each_tasks_way_is_told_once() {
+    void reports_each_task_state_once() {
         RolloutMonitor watch = watch(Set.of());
         watch.judge(reading(1, task("t1", 1, "preparing", "")), START);
         watch.judge(reading(1, running("t1", 1)), START);
@@ -149,7 +148,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void a_task_that_ended_well_counts_where_it_is_not_to_be_replaced() {
+    void counts_a_completed_task_that_is_not_restarted() {
         Entries spec = Entries.NONE.with("restart", Entries.NONE.with("condition", Values.text("none")));
         RolloutMonitor watch = new RolloutMonitor("web", spec, Set.of(), START, told::add);
         RolloutSnapshot ended = reading(1, task("t1", 1, "complete", ""));
@@ -158,7 +157,7 @@ class RolloutMonitorTest {
     }
 
     @Test
-    void a_task_may_wait_for_a_node_as_long_as_the_one_before_it_may_take_to_stop() {
+    void extends_the_scheduling_timeout_by_the_stop_grace_period() {
         RolloutMonitor watch =
                 new RolloutMonitor("web", Entries.NONE.with("stop_grace_period", Values.text("2m")), Set.of(), START, told::add);
         RolloutSnapshot waiting =
@@ -185,7 +184,7 @@ class RolloutMonitorTest {
     void a_stuck_update_counts_new_and_old_tasks_separately() {
         RolloutSnapshot stuck = new RolloutSnapshot(2, List.of(), 2, "paused", "said so", Map.of());
         assertThat(watch(Set.of()).judge(stuck, START).toString())
-                .contains("0 of 2 updated tasks run, beside 2 of the previous version");
+                .contains("0 of 2 updated tasks are running, plus 2 of the previous version");
     }
 
     private RolloutMonitor watch(Set<String> old) {

@@ -32,7 +32,7 @@ class ServiceLifeTest {
     private final ServiceType type = new ServiceType();
 
     @Test
-    void services_that_bear_our_marks_are_listed_without_a_record() throws Exception {
+    void lists_services_by_ownership_labels_without_a_state() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(1)));
 
@@ -43,7 +43,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_service_converges_and_is_seen_as_asked_for() throws Exception {
+    void a_service_converges_and_matches_its_spec() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(3)));
         assertThat(seen(fleet, spec(3)).values()).isEqualTo(spec(3));
@@ -51,7 +51,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void creating_it_again_after_a_broken_off_run_makes_one_service() throws Exception {
+    void repeating_an_interrupted_create_yields_one_service() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(2)));
         fleet.world.run(create(spec(3)));
@@ -60,7 +60,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_second_look_reads_only() throws Exception {
+    void refresh_makes_no_writes() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(2)));
         int writes = fleet.engine("a").writes().size();
@@ -69,7 +69,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_service_scaled_by_hand_is_seen_and_put_back() throws Exception {
+    void detects_and_reverts_manual_scaling() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(3)));
         fleet.swarmOf("a")
@@ -85,7 +85,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void labels_no_longer_wanted_go_and_those_of_others_stay() throws Exception {
+    void removes_deleted_labels_and_keeps_labels_set_by_others() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(1)));
         fleet.swarmOf("a")
@@ -100,7 +100,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_bad_image_fails_soon_in_the_engines_words() throws Exception {
+    void fails_fast_with_the_engine_error_for_a_missing_image() throws Exception {
         Fleet fleet = fleet();
         fleet.swarmOf("a").lacks("web:9");
         assertThatThrownBy(() -> fleet.world.run(create(spec(2).with("image", Values.text("web:9")))))
@@ -108,12 +108,12 @@ class ServiceLifeTest {
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isFalse())
                 .hasMessageContaining(
-                        "Service web did not converge, the same task breaks again and again: 0 of 2 tasks run.")
+                        "Service web did not converge because the same task keeps failing: 0 of 2 tasks are running.")
                 .hasMessageContaining("web.1 on a: rejected: No such image: web:9 (3 times)");
     }
 
     @Test
-    void an_update_paused_by_a_missing_image_goes_on_once_the_image_is_there() throws Exception {
+    void resumes_a_paused_update_once_the_image_is_available() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(2)));
         Entries next = spec(2).with("image", Values.text("web:9"));
@@ -135,7 +135,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_service_that_was_rolled_back_to_what_is_wanted_now_converges_and_keeps_its_tasks() throws Exception {
+    void a_service_rolled_back_to_the_desired_spec_converges_and_keeps_its_tasks() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(2)));
         List<ObjectNode> tasks = fleet.swarmOf("a").objects("tasks");
@@ -149,16 +149,16 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_service_that_fits_no_node_fails_with_the_reason() throws Exception {
+    void fails_with_the_reason_when_no_node_is_eligible() throws Exception {
         Fleet fleet = fleet();
         Entries spec = spec(1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
         assertThatThrownBy(() -> fleet.world.run(create(spec)))
-                .hasMessageContaining("tasks find no node")
+                .hasMessageContaining("no node can run its tasks")
                 .hasMessageContaining("web.1: no suitable node (scheduling constraints not satisfied on 2 nodes)");
     }
 
     @Test
-    void a_global_service_runs_on_every_node_that_fits() throws Exception {
+    void a_global_service_runs_on_every_eligible_node() throws Exception {
         Fleet fleet = fleet();
         Entries global = ServiceDocument.settled(spec(1).with("mode", Values.text("global"))
                 .with("constraints", Values.texts(List.of("node.role==worker"))));
@@ -168,7 +168,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_service_of_others_is_neither_taken_nor_removed() throws Exception {
+    void neither_overwrites_nor_removes_an_unmanaged_service() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(1)));
         fleet.swarmOf("a")
@@ -177,13 +177,13 @@ class ServiceLifeTest {
                         "web",
                         service -> ((ObjectNode) service.path("Spec").path("Labels")).removeAll());
         assertThat(fleet.world.look(type, WEB, Optional.of(spec(1)))).isInstanceOf(Observed.Foreign.class);
-        assertThatThrownBy(() -> fleet.world.run(create(spec(1)))).hasMessageContaining("skep did not make it");
+        assertThatThrownBy(() -> fleet.world.run(create(spec(1)))).hasMessageContaining("it was not created by skep");
         fleet.world.run(type.steps(new Change.Delete(WEB, spec(1), "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("services")).hasSize(1);
     }
 
     @Test
-    void a_service_made_by_hand_can_be_taken_up_and_is_marked_when_it_is_changed() throws Exception {
+    void imports_an_unmanaged_service_and_labels_it_on_the_next_update() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(1)));
         fleet.world.forget(WEB);
@@ -204,7 +204,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_removed_service_is_gone_with_its_tasks() throws Exception {
+    void removes_a_service_and_its_tasks() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(3)));
         fleet.world.run(type.steps(new Change.Delete(WEB, spec(3), "gone"), new FakePlanContext()));
@@ -213,7 +213,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void networks_are_written_by_id_and_seen_by_name() throws Exception {
+    void writes_networks_by_id_and_reads_them_by_name() throws Exception {
         Fleet fleet = fleet();
         Address net = Address.of("network", "showcase");
         fleet.world.run(new NetworkType()
@@ -229,7 +229,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_port_of_the_mesh_fails_where_the_kernel_has_no_ip_vs() throws Exception {
+    void fails_for_an_ingress_port_when_the_kernel_has_no_ip_vs() throws Exception {
         Fleet fleet = fleet();
         Entries spec = spec(1).with("port", new Items(List.of(port("ingress"))));
         assertThatThrownBy(() -> fleet.world.run(create(spec)))
@@ -239,7 +239,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_port_of_the_mesh_that_answers_is_fine() throws Exception {
+    void accepts_an_ingress_port_that_responds() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").answers(ConnectivityCheck.balancing(), new CommandResult(0, "", ""));
         fleet.engine("a").answers(ConnectivityCheck.knock("10.0.0.10", 8080), new CommandResult(0, "", ""));
@@ -248,7 +248,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_host_port_that_does_not_answer_is_warned_of() throws Exception {
+    void warns_about_a_host_port_that_does_not_respond() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(spec(1).with("port", new Items(List.of(port("host"))))));
         assertThat(fleet.world.lines())
@@ -257,7 +257,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void a_virtual_address_without_ip_vs_is_warned_of() throws Exception {
+    void warns_about_a_virtual_ip_without_ip_vs() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(new NetworkType()
                 .steps(new Change.Create(Address.of("network", "n"), Entries.NONE, false), new FakePlanContext()));
@@ -268,7 +268,7 @@ class ServiceLifeTest {
     }
 
     @Test
-    void the_commands_that_probe_are_plain_to_read() {
+    void uses_readable_probe_commands() {
         assertThat(ConnectivityCheck.knock("10.0.0.10", 8080))
                 .hasToString("timeout 3 bash -c 'exec 3<>/dev/tcp/10.0.0.10/8080'");
         assertThat(ConnectivityCheck.balancing()).hasToString("test -e /proc/net/ip_vs || test -d /sys/module/ip_vs");

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** A config that is no file of a task but its credential spec. */
+/** Tests a config that is used as a credential spec instead of a file. */
 class CredentialSpecMapperTest {
 
     private static final Address IIS = Address.of("service", "iis");
@@ -23,7 +23,7 @@ class CredentialSpecMapperTest {
             Entries.NONE.with("image", Values.text("iis:1")).with("config", new Value.Items(List.of()));
 
     @Test
-    void it_is_handed_over_and_seen_as_asked_for_and_goes_when_it_is_taken_out() throws Exception {
+    void writes_reads_and_removes_a_credential_spec() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String id = fleet.swarmOf("a").makeByHand("configs", EngineJson.object().put("Name", "gmsa"));
         Entries credentials = Entries.NONE.with("config", Values.text("gmsa"));
@@ -45,7 +45,7 @@ class CredentialSpecMapperTest {
     }
 
     @Test
-    void a_service_needs_the_config_that_holds_it() {
+    void a_service_depends_on_its_credential_spec_config() {
         Entries credentials = Entries.NONE.with("config", Values.text("gmsa"));
 
         assertThat(FileMapper.needs(BARE.with("privileges", Entries.NONE.with("credential_spec", credentials))))

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Every row of the table of fields: written where the engine has it, read back the same, taken out again. */
+/** Tests that every mapped field is written to the right location, read back unchanged and removed again. */
 class FieldsTest {
 
     private static final Address WEB = Address.of("service", "web");
@@ -36,7 +36,7 @@ class FieldsTest {
 
     @ParameterizedTest
     @MethodSource("fields")
-    void what_is_written_is_read_back(MappedField field) {
+    void round_trips_every_field(MappedField field) {
         Entries spec = spec(field, sample(field));
         ObjectNode service = EngineJson.object();
 
@@ -50,7 +50,7 @@ class FieldsTest {
 
     @ParameterizedTest
     @MethodSource("fields")
-    void what_is_left_out_changes_nothing_and_makes_no_object(MappedField field) {
+    void an_unset_or_default_field_creates_no_object(MappedField field) {
         ObjectNode service = EngineJson.object();
         Value usual = field.attribute().otherwise();
 
@@ -60,7 +60,7 @@ class FieldsTest {
     }
 
     @Test
-    void lists_and_maps_that_become_empty_are_taken_out() {
+    void removes_lists_and_maps_that_become_empty() {
         ObjectNode service = EngineJson.object();
         ServiceSchema.FIELDS.write(
                 service, Entries.NONE.with("sysctls", Values.textEntries(Map.of("net.core.somaxconn", "1024"))));
@@ -70,7 +70,7 @@ class FieldsTest {
     }
 
     @Test
-    void capabilities_are_compared_whatever_their_order() {
+    void sorts_capabilities() {
         ObjectNode service = EngineJson.object();
         ServiceSchema.FIELDS.write(
                 service, Entries.NONE.with("cap_add", Values.texts(List.of("CAP_SYS_TIME", "CAP_NET_ADMIN"))));
@@ -80,13 +80,13 @@ class FieldsTest {
     }
 
     @Test
-    void no_two_rows_are_of_one_place_or_one_name() {
+    void field_pointers_and_paths_are_unique() {
         assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::place)).doesNotHaveDuplicates();
         assertThat(ServiceSchema.FIELDS.rows().stream().map(MappedField::path)).doesNotHaveDuplicates();
     }
 
     @Test
-    void a_service_that_an_engine_would_make_without_what_was_asked_for_is_refused() throws Exception {
+    void rejects_an_attribute_that_the_engine_would_ignore() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.engine("a").speaks("1.41");
         Entries spec = Entries.NONE.with("image", Values.text("nginx")).with("oom_score_adj", Values.number(500));
@@ -94,7 +94,7 @@ class FieldsTest {
         assertThatThrownBy(() -> fleet.world.run(
                         new ServiceType().steps(new Change.Create(WEB, spec, false), new FakePlanContext())))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("service.web: oom_score_adj needs an engine that speaks API 1.46");
+                .hasMessageContaining("service.web: oom_score_adj requires Engine API 1.46");
         assertThat(fleet.swarmOf("a").objects("services")).isEmpty();
     }
 
@@ -102,10 +102,10 @@ class FieldsTest {
         return MountFields.TABLE.rows();
     }
 
-    /** What it forgot would be a difference in every plan. */
+    /** A field that the swarm dropped would show up as a difference in every plan. */
     @ParameterizedTest
     @MethodSource("mountFields")
-    void a_swarm_takes_and_keeps_what_is_said_of_a_mount(MappedField field) throws Exception {
+    void the_swarm_accepts_and_stores_every_mount_field(MappedField field) throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Value value = field.attribute().type() instanceof Type.OneOf(List<String> words)
                 ? Values.text(words.getLast())
@@ -123,7 +123,7 @@ class FieldsTest {
     }
 
     @Test
-    void every_row_stands_in_the_schema() {
+    void every_field_is_in_the_schema() {
         TreeSet<String> known = new TreeSet<>();
         ServiceSchema.SCHEMA.attributes().forEach(each -> known.add(each.name()));
         ServiceSchema.SCHEMA.blocks().forEach(block -> {

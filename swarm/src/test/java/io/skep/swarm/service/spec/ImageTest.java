@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Which image a service gets, and who its nodes are to the registry. */
+/** Tests how a service's image is resolved and how registry credentials are sent. */
 class ImageTest {
 
     private static final Address WEB = Address.of("service", "web");
@@ -37,7 +37,7 @@ class ImageTest {
     private final ServiceType type = new ServiceType();
 
     @Test
-    void the_plan_says_which_image_a_name_stands_for() throws Exception {
+    void the_plan_pins_the_image_to_a_digest() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().offers(NAME, FIRST);
 
@@ -46,7 +46,7 @@ class ImageTest {
     }
 
     @Test
-    void a_planned_image_is_what_the_swarm_gets_whatever_the_name_stands_for_by_then() throws Exception {
+    void applies_the_planned_digest_even_if_the_tag_has_moved() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().offers(NAME, FIRST);
         Entries planned = planned(fleet, spec(NAME), Optional.empty());
@@ -59,7 +59,7 @@ class ImageTest {
     }
 
     @Test
-    void a_name_that_is_not_written_anew_stays_the_image_it_was() throws Exception {
+    void keeps_the_digest_while_the_image_name_is_unchanged() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().offers(NAME, FIRST);
         Entries planned = planned(fleet, spec(NAME), Optional.empty());
@@ -77,7 +77,7 @@ class ImageTest {
     }
 
     @Test
-    void a_name_that_is_asked_for_always_becomes_the_image_it_stands_for_now() throws Exception {
+    void resolve_image_always_follows_the_tag() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().offers(NAME, FIRST);
         Entries always = spec(NAME).with("resolve_image", Values.text("always"));
@@ -94,7 +94,7 @@ class ImageTest {
     }
 
     @Test
-    void a_name_that_is_never_asked_for_goes_to_the_swarm_as_it_is_written() throws Exception {
+    void resolve_image_never_sends_the_name_as_written() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().offers(NAME, FIRST);
         Entries never = spec(NAME).with("resolve_image", Values.text("never"));
@@ -105,7 +105,7 @@ class ImageTest {
     }
 
     @Test
-    void an_image_that_only_the_nodes_have_is_warned_of_and_works() throws Exception {
+    void warns_but_deploys_when_the_image_cannot_be_resolved() throws Exception {
         Fleet fleet = fleet();
         fleet.engine("a").registry().refuses(NAME, "denied: requested access to the resource is denied");
 
@@ -119,11 +119,11 @@ class ImageTest {
         create(fleet, spec(NAME));
         assertThat(imageOf(fleet)).isEqualTo(NAME);
         assertThat(fleet.world.lines())
-                .anyMatch(line -> line.startsWith("Warning: which image " + NAME + " is was not found out"));
+                .anyMatch(line -> line.startsWith("Warning: image " + NAME + " could not be resolved to a digest"));
     }
 
     @Test
-    void where_no_manager_was_there_to_ask_apply_asks() throws Exception {
+    void resolves_during_apply_if_no_manager_was_available_during_planning() throws Exception {
         Fleet fleet = new Fleet("a");
         assertThat(pinned(fleet, spec(NAME), Optional.empty())).isEqualTo(PinnedSpec.NOTHING);
 
@@ -138,7 +138,7 @@ class ImageTest {
     }
 
     @Test
-    void the_login_of_the_registry_goes_with_what_needs_it_and_nowhere_else() throws Exception {
+    void sends_registry_credentials_only_where_needed_and_never_leaks_them() throws Exception {
         Fleet fleet = fleet();
         fleet.world.keeps("registry.shop", RegistryCredentials.of("ann", "s3cret"));
         fleet.engine("a").registry().offers(NAME, FIRST);
@@ -159,7 +159,7 @@ class ImageTest {
     }
 
     @Test
-    void a_service_may_keep_the_login_from_the_swarm() throws Exception {
+    void registry_auth_false_sends_no_credentials() throws Exception {
         Fleet fleet = fleet();
         fleet.world.keeps("registry.shop", RegistryCredentials.byToken("t0ken"));
         Entries without = spec(NAME).with("registry_auth", Values.bool(false));
@@ -169,7 +169,7 @@ class ImageTest {
     }
 
     @Test
-    void an_image_that_no_eligible_node_can_run_is_refused() throws Exception {
+    void rejects_an_image_that_no_eligible_node_can_run() throws Exception {
         Fleet fleet = fleet();
         platform(fleet, "a", "x86_64");
         platform(fleet, "b", "x86_64");
@@ -179,12 +179,11 @@ class ImageTest {
 
         assertThat(refused.severity()).isEqualTo(Severity.ERROR);
         assertThat(refused.detail())
-                .isEqualTo("service.web (main.hcl:7:1), image " + NAME
-                        + ", is made for linux/arm64: a is linux/amd64, b is linux/amd64.");
+                .isEqualTo("service.web (main.hcl:7:1): image " + NAME + " supports only linux/arm64, but a is linux/amd64, b is linux/amd64.");
     }
 
     @Test
-    void nodes_that_cannot_run_an_image_are_named_unless_the_service_passes_them_over() throws Exception {
+    void warns_about_incompatible_nodes_unless_the_service_excludes_them() throws Exception {
         Fleet fleet = fleet();
         platform(fleet, "a", "x86_64");
         platform(fleet, "b", "aarch64");

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Mounts of every type, with all their options. */
+/** Tests mounts of every type with all their options. */
 class MountMapperTest {
 
     private static final Entries CACHE = mount("tmpfs", "/cache")
@@ -32,7 +32,7 @@ class MountMapperTest {
             .with("bind", Entries.NONE.with("propagation", Values.text("rslave")));
 
     @Test
-    void all_options_are_written_and_seen() {
+    void round_trips_all_options() {
         ObjectNode container = EngineJson.object();
         Entries spec = spec(LOGS, DATA, CACHE);
         MountMapper.write(container, spec);
@@ -46,7 +46,7 @@ class MountMapperTest {
     }
 
     @Test
-    void an_option_that_is_taken_out_goes_and_what_nobody_knows_here_stays() {
+    void removes_deleted_options_and_keeps_unknown_fields() {
         ObjectNode container = EngineJson.object();
         MountMapper.write(container, spec(DATA));
         ((ObjectNode) container.path("Mounts").get(0)).put("Newer", "1");

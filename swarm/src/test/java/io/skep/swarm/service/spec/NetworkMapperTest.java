@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The networks a service joins, plainly and with names of its own there. */
+/** Tests network attachments with and without aliases and options. */
 class NetworkMapperTest {
 
     private static final Map<String, String> IDS = Map.of("back", "n1", "front", "n2");
@@ -29,7 +29,7 @@ class NetworkMapperTest {
                             .with("options", Values.textEntries(Map.of("a", "1")))))));
 
     @Test
-    void aliases_and_options_are_written_and_seen() {
+    void round_trips_aliases_and_options() {
         ObjectNode task = EngineJson.object();
         NetworkMapper.write(task, SPEC, IDS, Set.of());
 
@@ -41,7 +41,7 @@ class NetworkMapperTest {
     }
 
     @Test
-    void an_alias_that_is_taken_out_goes_and_the_order_stays() {
+    void removes_deleted_aliases_and_keeps_the_order() {
         ObjectNode task = EngineJson.object();
         NetworkMapper.write(task, SPEC, IDS, Set.of());
         List<String> before = ObservedValues.texts(task.path("Networks")).stream().toList();
@@ -61,7 +61,7 @@ class NetworkMapperTest {
     }
 
     @Test
-    void aliases_that_somebody_else_gave_a_plain_network_stay() {
+    void keeps_aliases_that_others_set_on_a_plain_network() {
         ObjectNode task = EngineJson.object();
         task.putArray("Networks")
                 .addObject()
@@ -76,7 +76,7 @@ class NetworkMapperTest {
     }
 
     @Test
-    void both_ways_of_asking_are_needs() {
+    void both_the_attribute_and_the_block_create_dependencies() {
         assertThat(NetworkMapper.needs(SPEC))
                 .containsExactlyInAnyOrder(Address.of("network", "back"), Address.of("network", "front"));
     }
@@ -88,7 +88,7 @@ class NetworkMapperTest {
     }
 
     @Test
-    void what_a_network_was_before_is_kept_beside_it_and_not_told() {
+    void keeps_a_deposed_network_attached_without_reporting_it() {
         ObjectNode task = (ObjectNode) EngineJson.parse("{\"Networks\":[{\"Target\":\"old\"}]}");
         Entries plain = Entries.NONE.with("networks", Values.texts(List.of("front")));
 

@@ -73,7 +73,7 @@ class ServiceDocumentTest {
             .with("wait", Values.text("5m"));
 
     @Test
-    void the_whole_document_of_a_new_service() {
+    void writes_the_full_document_for_a_new_service() {
         assertThat(EngineJson.write(patched(EngineJson.object(), REDIS_SPEC))).isEqualTo("""
                         {"Name":"redis","Labels":{"io.skep.topology":"shop","io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001",\
                         "io.skep.address":"service.redis","tier":"db"},\
@@ -93,7 +93,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void what_was_written_is_seen_as_it_was_asked_for() {
+    void round_trips_a_spec() {
         assertThat(seen(patched(EngineJson.object(), REDIS_SPEC), REDIS_SPEC)).isEqualTo(REDIS_SPEC);
     }
 
@@ -104,7 +104,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void what_the_engine_filled_in_and_others_set_survives_an_update() {
+    void an_update_preserves_fields_set_by_the_engine_and_other_tools() {
         ObjectNode current = patched(EngineJson.object(), REDIS_SPEC);
         ObjectNode container = (ObjectNode) current.path("TaskTemplate").path("ContainerSpec");
         container.put("Image", "redis:3.0.7@sha256:aa").put("Isolation", "default");
@@ -122,7 +122,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void lists_that_become_empty_go_from_the_document() {
+    void removes_lists_that_become_empty() {
         Entries bare = REDIS_SPEC
                 .with("args", Values.texts(List.of()))
                 .with("env", Entries.NONE)
@@ -141,7 +141,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void ports_and_mounts_have_one_order_and_are_always_looked_after() {
+    void sorts_ports_and_always_manages_mounts() {
         Entries settled = ServiceDocument.settled(
                 Entries.NONE.with("port", new Items(List.of(port(443, 8443, "host"), port(80, 8080, "host")))));
         assertThat(Values.itemsOf(settled, "port")).containsExactly(port(80, 8080, "host"), port(443, 8443, "host"));
@@ -149,7 +149,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void a_variable_that_is_a_secret_is_seen_as_a_secret() {
+    void reads_a_secret_variable_as_a_secret() {
         Value.Source source = new Value.Source("var.password", Entries.NONE);
         Entries secret =
                 REDIS_SPEC.with("env", Entries.NONE.with("PASSWORD", new Value.Secret(Values.text("hunter2"), source)));
@@ -162,14 +162,14 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void a_duration_is_seen_as_the_spec_spells_it() {
+    void keeps_the_spelling_of_a_duration() {
         Entries spelled = REDIS_SPEC.with("update", update().with("delay", Values.text("600s")));
         Entries seen = seen(patched(EngineJson.object(), spelled), spelled);
         assertThat(Values.entriesOf(seen, "update").get("delay")).isEqualTo(Values.text("600s"));
     }
 
     @Test
-    void secrets_and_configs_become_files_and_are_seen_by_what_the_spec_calls_them() {
+    void mounts_secrets_and_configs_as_files_and_reads_them_by_reference() {
         Entries wanted = ServiceDocument.settled(REDIS_SPEC
                 .with(
                         "secret",
@@ -226,7 +226,10 @@ class ServiceDocumentTest {
                 current, REDIS, spec, new ServiceReferences(Map.of("showcase", "net1"), Map.of()), Fleet.OURS);
     }
 
-    /** As an engine would tell it: numbers as they are read. */
+    /**
+     * Reads a document after serializing and parsing it, so that its numbers have the same types as in an engine's
+     * response.
+     */
     private static Entries seen(ObjectNode document, Entries like) {
         ObjectNode service = EngineJson.object();
         service.set("Spec", EngineJson.parse(EngineJson.write(document)));
@@ -252,7 +255,7 @@ class ServiceDocumentTest {
     }
 
     @Test
-    void what_is_no_longer_asked_for_goes_from_the_document() {
+    void removes_fields_deleted_from_the_spec() {
         ObjectNode current = patched(EngineJson.object(), REDIS_SPEC.with("user", Values.text("redis")));
         Entries dropped = RemovedFields.of(List.of(
                 gone("user"), gone("update.delay"), gone("health.interval"), gone("labels[\"tier\"]"), gone("wait")));
