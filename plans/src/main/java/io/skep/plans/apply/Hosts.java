@@ -8,20 +8,27 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.function.Consumer;
 
-/** Makes connections to hosts, keeps and shares them. Wired by the composition root; safe for any thread. */
+/** Opens, caches and shares connections to hosts. Wired by the composition root. Thread-safe. */
 public interface Hosts {
 
     /**
-     * A host to look at.
+     * Returns a read-only connection to a host.
      *
-     * @param outputs the host's newest outputs, secrets in clear: what {@link io.skep.plans.remote.Endpoint#fromOutputs} reads
+     * @param outputs the host's latest outputs with secrets in plaintext, as {@link
+     *     io.skep.plans.remote.Endpoint#fromOutputs} reads them
      */
     Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException;
 
-    /** A host to act on; waits for one that is still booting. {@code outputs} as in {@link #look}. */
+    /**
+     * Returns a connection that may modify the host, waiting if the host is still booting. For {@code outputs}, see
+     * {@link #look}.
+     */
     Connection connect(Address host, Entries outputs) throws RemoteException, InterruptedException;
 
-    /** The same; {@code waiting} receives the reason while the host cannot be reached. */
+    /**
+     * Connects like {@link #connect(Address, Entries)}, and passes the reason to {@code onWait} while the host is
+     * unreachable.
+     */
     default Connection connect(Address host, Entries outputs, Consumer<String> waiting)
             throws RemoteException, InterruptedException {
         return connect(host, outputs);

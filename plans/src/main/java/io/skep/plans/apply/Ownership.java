@@ -1,7 +1,8 @@
 package io.skep.plans.apply;
 
 /**
- * How what skep made is marked, so that a lost record is found again.
+ * Identifies the state that owns a resource. skep labels what it creates with these values, so that it can find the
+ * resources again if the state is lost.
  *
  * @param topology the topology's name
  * @param lineage the state's lineage, a UUID

@@ -3,16 +3,16 @@ package io.skep.plans.apply;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time as skep knows it, so that tests need not wait. Safe for any thread. */
+/** A clock that can also sleep. Tests replace it so that they do not have to wait. Thread-safe. */
 public interface Pace {
 
-    /** The present moment. */
+    /** Returns the current time. */
     Instant now();
 
-    /** Waits. */
+    /** Sleeps for the given duration. */
     void pause(Duration duration) throws InterruptedException;
 
-    /** The machine's own time. */
+    /** Returns an implementation backed by the system clock. */
     static Pace real() {
         return new Pace() {
             @Override

@@ -13,33 +13,45 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The world read-only, by type: what planning gets. Safe for use by several threads at once. */
+/**
+ * Gives a resource type read-only access to hosts and to what is known about other resources. Refresh and planning get
+ * this context; steps get an {@link ApplyContext}. Thread-safe.
+ */
 public interface ReadContext {
 
-    /** Name and lineage that mark what belongs to this state. */
+    /** Returns the topology name and lineage with which this state's resources are labeled. */
     Ownership ownership();
 
-    /** The folder of the topology; relative paths in it start here. */
+    /** Returns the topology's directory, against which its relative paths are resolved. */
     Path folder();
 
-    /** The folder of skep's own files for this topology: keys, caches. */
+    /** Returns the directory in which skep stores its own files for this topology, such as keys and caches. */
     Path ownFolder();
 
-    /** The present moment. */
+    /** Returns the current time. */
     Instant now();
 
-    /** What was seen of a resource earlier in this run; {@link Observed.Absent} where it was not looked at. */
+    /**
+     * Returns the state of a resource as observed earlier in this run, or {@link Observed.Absent} if it has not been
+     * read.
+     */
     Observed seen(Address address);
 
-    /** Whether a resource is known to be removed: during planning, because the topology omits it; in a step, because the plan deletes it. */
+    /**
+     * Returns whether a resource is known to be slated for removal: during planning, because the topology omits it; in
+     * a step, because the plan deletes it.
+     */
     default boolean unwanted(Address address) {
         return false;
     }
 
-    /** The newest outputs of each resource of a kind that is recorded, begun or seen. */
+    /** Returns the latest outputs of every resource of a kind that is in the state, in progress or observed. */
     SortedMap<Address, Entries> outputs(String kind);
 
-    /** The resources of a kind whose newest outputs have this text under a name: the managers among thousands of nodes. */
+    /**
+     * Returns the resources of a kind whose named output currently equals {@code text}, such as the managers among
+     * thousands of nodes.
+     */
     default SortedSet<Address> having(String kind, String output, String text) {
         TreeSet<Address> having = new TreeSet<>();
         outputs(kind).forEach((address, outputs) -> {
@@ -50,19 +62,28 @@ public interface ReadContext {
         return having;
     }
 
-    /** The newest outputs of one resource; none where nothing is known. */
+    /** Returns the latest outputs of a resource, which are empty if nothing is known about it. */
     Entries outputs(Address address);
 
-    /** The login this machine keeps for a server, asked for at the moment of use; empty where none is kept. */
+    /**
+     * Looks up the credentials that this machine stores for a registry, if any. Callers request them at the time of
+     * use.
+     */
     default Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException {
         return Optional.empty();
     }
 
-    /** What earlier looks left for later ones. A window need not keep any; that of a step, under which the world changes, does not. */
+    /**
+     * Returns the hints that earlier reads left for later ones. A context need not retain hints. A step's context does
+     * not, because the infrastructure changes during an apply.
+     */
     default RefreshCache hints() {
         return new RefreshCache();
     }
 
-    /** A host to look at, by the address of kind {@code host}; connections are kept and shared. */
+    /**
+     * Returns a read-only connection to the resource of kind {@code host} at this address. Connections are cached and
+     * shared.
+     */
     ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException;
 }

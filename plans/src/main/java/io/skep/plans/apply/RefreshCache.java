@@ -5,24 +5,25 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What one look leaves for the next ones through the same {@link ReadContext}, such as which server answered: the newest of each class. A hint may
- * be out of date; who fails with it must try without. Never stored. Safe for any thread.
+ * Holds hints that one read leaves for later reads through the same {@link ReadContext}, such as which server
+ * responded. Only the latest hint of each class is kept. A hint may be stale, so a caller that fails with one must
+ * retry without it. Never persisted. Thread-safe.
  */
 public final class RefreshCache {
 
     private final Map<Class<?>, Record> newest = new ConcurrentHashMap<>();
 
-    /** Takes the place of an older hint of its class. */
+    /** Stores a hint, replacing any earlier hint of the same class. */
     public void leave(Record hint) {
         newest.put(hint.getClass(), hint);
     }
 
-    /** The newest hint of a class. */
+    /** Returns the latest hint of a class. */
     public <T extends Record> Optional<T> of(Class<T> type) {
         return Optional.ofNullable(newest.get(type)).map(type::cast);
     }
 
-    /** Takes back one that has failed, unless there is a newer one already. */
+    /** Removes a hint that proved wrong, unless a newer one has already replaced it. */
     public void drop(Record hint) {
         newest.remove(hint.getClass(), hint);
     }

@@ -3,8 +3,8 @@ package io.skep.plans.apply;
 import java.util.Optional;
 
 /**
- * Who one is to a server, kept by this machine and asked for at the moment of use. It has no text form, cannot be stored, and is never
- * part of a plan, a state or a log.
+ * Credentials for a registry, stored on this machine and looked up at the time of use. They cannot be printed or
+ * serialized, and never appear in a plan, a state or a log.
  */
 public final class RegistryCredentials {
     private final String user;
@@ -17,12 +17,12 @@ public final class RegistryCredentials {
         this.token = token;
     }
 
-    /** A name and a password. */
+    /** Creates credentials from a user name and a password. */
     public static RegistryCredentials of(String user, String password) {
         return new RegistryCredentials(user, password, Optional.empty());
     }
 
-    /** A token that stands for both. */
+    /** Creates credentials from a token, which replaces both the user name and the password. */
     public static RegistryCredentials byToken(String token) {
         return new RegistryCredentials("", "", Optional.of(token));
     }
@@ -31,12 +31,14 @@ public final class RegistryCredentials {
         return user;
     }
 
-    /** The password itself, for the request. */
+    /** Returns the password in plaintext, for use in a request. */
     public String revealPassword() {
         return password;
     }
 
-    /** The token itself, for the request; empty for a name and a password. */
+    /**
+     * Returns the token in plaintext, for use in a request. Empty if these credentials are a user name and a password.
+     */
     public Optional<String> revealToken() {
         return token;
     }

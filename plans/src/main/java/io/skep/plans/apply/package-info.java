@@ -1,4 +1,7 @@
-/** Carrying out a plan: steps, the world they act on, the journal that makes a crash harmless, and the events a person sees. */
+/**
+ * The contexts through which resource types, steps and drivers reach hosts, credentials and the clock, and the labels
+ * that identify a resource's owner.
+ */
 @NullMarked
 package io.skep.plans.apply;
 

@@ -1,8 +1,8 @@
 package io.skep.plans.failure;
 
 /**
- * What a plan is about to work on is not fit for it, so that it was refused before anything was changed. The message says on which hosts, why, and
- * what to do.
+ * Thrown when a preflight check rejects a plan, before anything is changed. The message says which hosts failed, why,
+ * and what to do.
  */
 public class PreflightFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.skep.plans.failure;
 
-/** Another process works on the same state; the message says who, on which machine, since when, at what. */
+/** Thrown when another process holds the state lock. The message names the user, machine, start time and operation. */
 public class StateLockedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

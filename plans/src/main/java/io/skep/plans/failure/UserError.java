@@ -1,8 +1,8 @@
 package io.skep.plans.failure;
 
 /**
- * Something only the user can mend: a wrong argument, a missing file, a refused operation. The message says what
- * failed and why, and ends with what to type next where that is known.
+ * An error that only the user can fix, such as an invalid argument, a missing file or a rejected operation. The message
+ * says what failed and why, and ends with the command to run next if that is known.
  */
 public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** Errors by who must act on them; the command line maps each to an exit code. */
+/** Exceptions, classified by who must act on them. The command line maps each to an exit code. */
 @NullMarked
 package io.skep.plans.failure;
 

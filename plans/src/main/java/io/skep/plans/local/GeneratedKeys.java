@@ -41,7 +41,7 @@ public final class GeneratedKeys {
         }
     }
 
-    /** Whether a path is one at which skep generates an SSH key. */
+    /** Returns whether a path is one at which skep generates an SSH key. */
     public static boolean isSshKey(Path file) {
         return file.toString().matches("(?s)(.*/)?\\.skep/(workspaces/[^/]+/)?keys/[^/]+_ed25519");
     }

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The capabilities that Linux divides root's power into, by the names of capabilities(7) without their CAP_. */
+/** The Linux capabilities, named as in capabilities(7) without the {@code CAP_} prefix. */
 public final class LinuxCapabilities {
 
-    /** By number, as linux/capability.h has them. */
+    /** The names, indexed by their number in linux/capability.h. */
     public static final List<String> NAMES = List.of(
             "CHOWN",
             "DAC_OVERRIDE",
@@ -52,7 +52,7 @@ public final class LinuxCapabilities {
 
     private LinuxCapabilities() {}
 
-    /** Those that a process of this machine may have; all of them where the machine does not say. */
+    /** Returns the capabilities in this process's bounding set, or all of them if the kernel does not report one. */
     public static List<String> ofThisMachine() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/status")).stream()
                 .filter(line -> line.startsWith("CapBnd:"))
@@ -61,7 +61,7 @@ public final class LinuxCapabilities {
                 .orElse(NAMES);
     }
 
-    /** The names in a mask as /proc/PID/status writes it, in hexadecimal. */
+    /** Decodes a hexadecimal capability mask from /proc/PID/status. */
     public static List<String> inMask(String hexadecimal) {
         long mask = Long.parseUnsignedLong(hexadecimal, 16);
         List<String> names = new ArrayList<>();

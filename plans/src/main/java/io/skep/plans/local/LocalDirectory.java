@@ -7,14 +7,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder of this machine, for whoever has to remove it with all that is in it. */
+/** Deletes directory trees on the local machine. */
 public final class LocalDirectory {
 
     private LocalDirectory() {}
 
     /**
-     * Removes a file, or a folder with all that is in it; nothing is done where there is none. Links are removed and not followed. What goes by itself
-     * meanwhile, as the files of a process that just ended do, is no failure.
+     * Deletes a file, or a directory and its contents. Does nothing if the path does not exist. Symbolic links are
+     * deleted, not followed. Files that disappear concurrently, such as those of a process that has just exited, are
+     * not an error.
      */
     public static void remove(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {

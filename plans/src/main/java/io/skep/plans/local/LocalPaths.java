@@ -27,7 +27,10 @@ public record LocalPaths(Path directory) {
         directory = directory.toAbsolutePath().normalize();
     }
 
-    /** The user's home directory. {@code HOME} takes precedence over the account database, as it does in a shell. */
+    /**
+     * Returns the user's home directory. {@code HOME} takes precedence over the account database, as it does in a
+     * shell.
+     */
     public static Path home() {
         return HomeDirectory.of(System.getenv());
     }

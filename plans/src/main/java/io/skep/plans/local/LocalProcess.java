@@ -18,15 +18,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Runs programs on this machine to their end. A caller that is interrupted ends the program. What a program leaves running in the
- * background is not waited for, even where it holds the program's output open.
+ * Runs a program on the local machine and waits for it to exit. Interrupting the caller terminates the program.
+ * Background processes that the program leaves behind are not waited for, even if they hold its output open.
  *
  * @param words the program and its arguments
- * @param folder where it runs; empty for where skep was started
- * @param input what it reads; empty for nothing
- * @param limit after which it is ended; its exit status is then 124, as timeout(1) has it
- * @param out told of every line of its standard output as it comes
- * @param err told of every line of its error output as it comes
+ * @param folder the working directory; empty for skep's own
+ * @param input the standard input; empty for none
+ * @param limit the time after which the program is terminated; the exit status is then 124, as with timeout(1)
+ * @param out receives each line of standard output as it arrives
+ * @param err receives each line of standard error as it arrives
  */
 public record LocalProcess(
         List<String> words,
@@ -42,20 +42,20 @@ public record LocalProcess(
         words = List.copyOf(words);
     }
 
-    /** A program whose output is only collected. */
+    /** Creates a process whose output is collected but not streamed. */
     public static LocalProcess quiet(List<String> words, Duration limit) {
         return new LocalProcess(words, Optional.empty(), Optional.empty(), limit, line -> {}, line -> {});
     }
 
-    /** The same with something to read. */
+    /** Returns a copy with the given standard input. */
     public LocalProcess fed(byte[] bytes) {
         return new LocalProcess(words, folder, Optional.of(bytes), limit, out, err);
     }
 
     /**
-     * Runs it and gives what it printed.
+     * Runs the program and returns its exit status and output.
      *
-     * @throws IOException when it cannot be started, or succeeds without having read all of its input
+     * @throws IOException if the program cannot be started, or succeeds without reading all of its input
      */
     public CommandResult run() throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(words);
@@ -66,7 +66,7 @@ public record LocalProcess(
             Reading complained = Reading.of(process.getErrorStream(), err);
             Feeding fed = Feeding.of(process.getOutputStream(), input.orElse(new byte[0]));
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new CommandResult(124, "", words.getFirst() + " was given up after " + limit.toSeconds() + " s");
+                return new CommandResult(124, "", words.getFirst() + " timed out after " + limit.toSeconds() + " s");
             }
             int exit = process.exitValue();
             if (exit == 0 && !fed.whole()) {
@@ -93,12 +93,15 @@ public record LocalProcess(
                     lines.accept(line);
                 }
             } catch (IOException ended) {
-                // The pipe breaks when the program was ended; what it printed until then is its output.
+                // The pipe breaks when the program is terminated. Keep what it printed until then.
                 return;
             }
         }
 
-        /** What came by the end of the pipe; one that a program in the background holds open is not waited for. */
+        /**
+         * Returns the collected output. Waits only briefly for the pipe to close, because a background process may hold
+         * it open.
+         */
         String text() throws InterruptedException {
             reader.join(PATIENCE);
             return String.join("", gathered);
@@ -117,7 +120,8 @@ public record LocalProcess(
                 stream.write(input);
                 taken.set(true);
             } catch (IOException closed) {
-                // A program that fails may end without reading; its own exit status tells more than this.
+                // A failing program may exit without reading its input. Its exit status is more informative than this
+                // exception.
                 return;
             }
         }

@@ -1,4 +1,4 @@
-/** Programs and folders of the machine that runs skep. */
+/** Processes, files and paths on the machine that runs skep. */
 @NullMarked
 package io.skep.plans.local;
 

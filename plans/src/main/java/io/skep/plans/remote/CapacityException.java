@@ -1,8 +1,11 @@
 package io.skep.plans.remote;
 
 /**
- * A cloud makes no machine because it has none to give, or because the account may have no more. Many hosts of a plan may meet the same, so the
- * message is short, and who tells of all of them takes the rest from the {@link CapacityShortage}. Trying again at once would not help.
+ * Thrown when a cloud cannot create a machine because it is out of capacity or the account has reached a quota. An
+ * immediate retry would not help.
+ *
+ * <p>Many hosts of a plan may fail the same way, so the message is short; the summary for all of them takes its details
+ * from the {@link CapacityShortage}.
  */
 public final class CapacityException extends RemoteException {
     private static final long serialVersionUID = 1L;
@@ -11,7 +14,7 @@ public final class CapacityException extends RemoteException {
 
     public CapacityException(CapacityShortage shortage) {
         super(
-                "No " + shortage.machine() + " is to be had in " + shortage.place() + " (" + shortage.word() + ")",
+                "No " + shortage.machine() + " is available in " + shortage.place() + " (" + shortage.word() + ")",
                 false);
         this.shortage = shortage;
     }

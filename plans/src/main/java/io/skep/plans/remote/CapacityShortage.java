@@ -3,12 +3,12 @@ package io.skep.plans.remote;
 import java.io.Serializable;
 
 /**
- * What a cloud has no more of, for now or for this account.
+ * Describes a cloud's lack of capacity or an exhausted account quota.
  *
- * @param machine the type that was asked for: {@code t3.large}
- * @param place the zone or region that lacks it
- * @param word the cloud's own for why: {@code VcpuLimitExceeded}
- * @param said the cloud's sentence, which may name the limit
- * @param advice what to do next, as a sentence
+ * @param machine the requested machine type, such as {@code t3.large}
+ * @param place the affected zone or region
+ * @param word the cloud's error code, such as {@code VcpuLimitExceeded}
+ * @param said the cloud's error message, which may name the limit
+ * @param advice a sentence that tells the user what to do next
  */
 public record CapacityShortage(String machine, String place, String word, String said, String advice) implements Serializable {}

@@ -7,65 +7,65 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A remote command as a value: words that are quoted once, when it is rendered. Made by rooms, asserted as text in
- * tests, run by a {@link Connection}. Secrets never go into words; they go into {@code input}.
+ * An immutable shell command for a remote host, whose arguments are quoted exactly once. Modules build commands, tests
+ * assert on their text, and a {@link Connection} runs them. Secrets must go in {@code input}, never in arguments.
  *
- * @param line the rendered POSIX shell line
- * @param changes whether it may change the host; a reading command may be used while planning
- * @param input what is written to its standard input; it is never shown
- * @param timeout after which it is given up
+ * @param line the rendered POSIX shell command line
+ * @param changes whether the command may modify the host; only read-only commands may run during planning
+ * @param input the standard input, which is never displayed
+ * @param timeout how long to wait for the command
  */
 public record Command(String line, boolean changes, Optional<byte[]> input, Duration timeout) {
 
     private static final Duration USUAL = Duration.ofMinutes(2);
     private static final String PLAIN = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=@%+,";
 
-    /** A command that only reads. */
+    /** Creates a command that does not modify the host. */
     public static Command reading(String... words) {
         return new Command(quoted(List.of(words)), false, Optional.empty(), USUAL);
     }
 
-    /** A command that may change the host; it is run as root. */
+    /** Creates a command that may modify the host. It runs as root. */
     public static Command changing(String... words) {
         return new Command(quoted(List.of(words)), true, Optional.empty(), USUAL);
     }
 
-    /** This, and when it succeeds the next: {@code a && b}. */
+    /** Returns {@code this && next}, which runs the next command if this one succeeds. */
     public Command and(Command next) {
         return joined(" && ", next);
     }
 
-    /** This, then the next whatever became of it: {@code a; b}. */
+    /** Returns {@code this; next}, which runs the next command regardless of this one's result. */
     public Command then(Command next) {
         return joined("; ", next);
     }
 
-    /** This, and where it fails the other: {@code a || b}. */
+    /** Returns {@code this || other}, which runs the other command if this one fails. */
     public Command or(Command other) {
         return joined(" || ", other);
     }
 
-    /** This with its output given to the next: {@code a | b}. */
+    /** Returns {@code this | next}, which pipes this command's output to the next. */
     public Command pipe(Command next) {
         return joined(" | ", next);
     }
 
-    /** This with one more environment variable, as {@code env NAME=value a} would. */
+    /** Returns a copy with an additional environment variable, like {@code env NAME=value command}. */
     public Command with(String name, String value) {
         return new Command(name + "=" + quote(value) + " " + line, changes, input, timeout);
     }
 
-    /** This reading the given bytes from its standard input. */
+    /** Returns a copy with the given standard input. */
     public Command fed(byte[] bytes) {
         return new Command(line, changes, Optional.of(bytes), timeout);
     }
 
-    /** This with another time limit. */
+    /** Returns a copy with another timeout. */
     public Command within(Duration limit) {
         return new Command(line, changes, input, limit);
     }
 
-    /** The words quoted for a POSIX shell. */
+    /** Quotes the arguments for a POSIX shell and joins them with spaces. */
     public static String quoted(List<String> words) {
         return words.stream().map(Command::quote).collect(Collectors.joining(" "));
     }

@@ -3,15 +3,19 @@ package io.skep.plans.remote;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A host one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
+/** A connection that may modify its host. Steps receive one while a plan is applied. Thread-safe. */
 public interface Connection extends Looking {
 
-    /** Runs a short command and gives its output; a non-zero exit is not an exception. Dies with the connection. */
+    /**
+     * Runs a short command and returns its result. A non-zero exit status does not throw. The command is terminated if
+     * the connection is lost.
+     */
     CommandResult run(Command command) throws RemoteException, InterruptedException;
 
     /**
-     * Runs a command as {@link #run} does, once, and tells each line it prints as soon as that is whole; gives its exit status. Lines of
-     * one stream come in their order, those of both from several threads. Where a connection cannot tell earlier, all are told at the end.
+     * Runs a command once, like {@link #run(Command)}, passes on each line of output as soon as it is complete, and
+     * returns the exit status. The lines of each stream arrive in order, but the two streams may use different threads.
+     * A connection that cannot stream delivers all lines at the end.
      */
     default int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
@@ -22,17 +26,18 @@ public interface Connection extends Looking {
     }
 
     /**
-     * Runs a long command that outlives the connection and skep itself. Called again with the same {@code id} it
-     * attaches to the running command, or returns the output of the finished one, and never starts it twice.
-     * Every printed line is passed to {@code lines} while it runs.
+     * Runs a long command that outlives both the connection and skep. Another call with the same {@code id} attaches to
+     * the running command or returns the result of the finished one; the command never starts twice. Each line of
+     * output is passed to {@code lines} while it runs.
      *
-     * @param id of the act: letters, digits, dots and dashes; a new act needs a new id
+     * @param id identifies the operation and consists of letters, digits, dots and dashes; a new operation needs a new
+     *     ID
      */
     CommandResult runDetached(String id, Command command, Consumer<String> lines) throws RemoteException, InterruptedException;
 
     /** Writes a file atomically, owned by root, with the given octal mode such as {@code "0644"}. */
     void upload(byte[] content, String path, String mode) throws RemoteException, InterruptedException;
 
-    /** Copies a local file, of any size, to a path on the host; owned by root, mode 0600. */
+    /** Copies a local file of any size to the host, owned by root and with mode 0600. */
     void upload(Path file, String path) throws RemoteException, InterruptedException;
 }

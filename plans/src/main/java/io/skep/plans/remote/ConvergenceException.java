@@ -3,9 +3,9 @@ package io.skep.plans.remote;
 import java.util.List;
 
 /**
- * All that was asked for was sent, and the cluster ended elsewhere: an update was rolled back, tasks find no node. {@code
- * ending} is one word for how, which scripts can tell apart by the exit code that {@code cli} gives it. Trying again at once
- * would not help.
+ * Thrown when every request was sent but the cluster did not reach the desired state, for example because an update was
+ * rolled back or tasks cannot be scheduled. {@code outcome} is a one-word identifier, which {@code cli} maps to an exit
+ * code for scripts. An immediate retry would not help.
  */
 public final class ConvergenceException extends RemoteException {
     private static final long serialVersionUID = 1L;
@@ -23,12 +23,14 @@ public final class ConvergenceException extends RemoteException {
         this.ending = ending;
     }
 
-    /** How it ended: {@code rolled-back}. */
+    /** Returns the outcome, such as {@code rolled-back}. */
     public String ending() {
         return ending;
     }
 
-    /** What the user's programs printed before they failed. It is shown, but never written to the journal. */
+    /**
+     * Returns what the user's programs printed before they failed. It is displayed, but never written to the journal.
+     */
     public List<String> output() {
         return output;
     }

@@ -11,17 +11,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What somebody logs in with. Without a key and a password the SSH agent's keys and ssh's default identity files are used. Secrets are a {@link Value.Secret} or {@link
- * Value.Masked}, in clear only while a connection is made, and never written.
+ * The credentials for an SSH login. Without a key or a password, the SSH agent's keys and ssh's default identity files
+ * are used. Secrets are held as {@link Value.Secret} or {@link Value.Masked}; they are revealed only while connecting
+ * and are never written.
  *
- * @param key private key file
- * @param certificate file of an OpenSSH certificate for the key, {@code id_ed25519-cert.pub}
- * @param agent socket of the SSH agent; empty: the environment's
- * @param passphrase of the key file
- * @param password of the user, for servers that ask for one
- * @param sudoPassword what sudo is told where it asks; empty: it must not ask
+ * @param key the private key file
+ * @param certificate the OpenSSH certificate file for the key, such as {@code id_ed25519-cert.pub}
+ * @param agent the SSH agent's socket; empty to use the one from the environment
+ * @param passphrase the key file's passphrase
+ * @param password the user's password, for servers that ask for one
+ * @param sudoPassword the password for sudo; if empty, sudo must not ask for one
  * @param extraKeys private key files that are offered after {@code key}
- * @param fallback what is offered after the key files
+ * @param fallback the keys that are offered after the key files
  */
 public record Credentials(
         Optional<Path> key,
@@ -35,11 +36,11 @@ public record Credentials(
 
     /** The keys that are offered after the configured ones. */
     public enum Fallback {
-        /** No others. */
+        /** No other keys. */
         NONE,
-        /** Those of the SSH agent. */
+        /** The SSH agent's keys. */
         AGENT,
-        /** Those of the SSH agent, then ssh's default identity files. */
+        /** The SSH agent's keys, then ssh's default identity files. */
         ALL
     }
 
@@ -47,7 +48,7 @@ public record Credentials(
         extraKeys = List.copyOf(extraKeys);
     }
 
-    /** Credentials with at most one key file. */
+    /** Creates credentials with at most one key file. */
     public Credentials(
             Optional<Path> key,
             Optional<Path> certificate,
@@ -58,12 +59,12 @@ public record Credentials(
         this(key, certificate, agent, passphrase, password, sudoPassword, List.of(), Fallback.NONE);
     }
 
-    /** All configured key files, in the order in which they are offered. */
+    /** Returns all configured key files, in the order in which they are offered. */
     public List<Path> keys() {
         return Stream.concat(key.stream(), extraKeys.stream()).distinct().toList();
     }
 
-    /** A key file, or where there is none the agent's keys. */
+    /** Creates credentials that use the key file if present, and the agent's keys otherwise. */
     public static Credentials of(Optional<Path> key) {
         return new Credentials(
                 key, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -102,7 +103,7 @@ public record Credentials(
                 });
     }
 
-    /** The value under a key, still a secret; empty where there is none. */
+    /** Returns the value under a key, if any, without revealing it. */
     public static Optional<Value> secret(Entries entries, String key) {
         Value value = entries.get(key);
         return value instanceof Value.Nothing ? Optional.empty() : Optional.of(value);

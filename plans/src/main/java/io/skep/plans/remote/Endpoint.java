@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Where and as whom a host is reached over SSH; what a driver yields.
+ * Describes how to reach a host over SSH. Drivers produce endpoints.
  *
- * @param address name or IP address, as the last jump before it knows it
- * @param port TCP port, 22 by default
- * @param user login name; when it is not root, commands go through {@code sudo}
- * @param trust how the host proves that it is the right one
- * @param credentials what to log in with
- * @param via what it is reached through; empty: it is reached from here
- * @param legacyAlgorithms whether algorithms that are known to be weak are allowed, for very old machines
+ * @param address the host name or IP address, as seen from the last jump host if there is one
+ * @param port the TCP port, 22 by default
+ * @param user the login name; for a user other than root, commands run through {@code sudo}
+ * @param trust how the host's key is verified
+ * @param credentials the credentials to log in with
+ * @param via the jump host; empty for a direct connection
+ * @param legacyAlgorithms whether to allow algorithms that are known to be weak, for very old machines
  */
 public record Endpoint(
         String address,
@@ -29,7 +29,7 @@ public record Endpoint(
         Optional<Jump> via,
         boolean legacyAlgorithms) {
 
-    /** Every output that {@link #toOutputs} may give. */
+    /** The names of all outputs that {@link #toOutputs} may return. */
     public static final List<String> OUTPUTS = List.of(
             "address",
             "agent",
@@ -48,27 +48,29 @@ public record Endpoint(
             "user",
             "via");
 
-    /** One that is reached from here, with a key file or else the agent's keys. */
+    /**
+     * Creates an endpoint for a direct connection that uses the key file if present, and the agent's keys otherwise.
+     */
     public Endpoint(String address, int port, String user, Optional<Path> key, HostTrust trust) {
         this(address, port, user, trust, Credentials.of(key), Optional.empty(), false);
     }
 
-    /** The same, reached through a jump. */
+    /** Returns a copy that is reached through a jump host. */
     public Endpoint through(Jump jump) {
         return new Endpoint(address, port, user, trust, credentials, Optional.of(jump), legacyAlgorithms);
     }
 
-    /** The same with other credentials. */
+    /** Returns a copy with other credentials. */
     public Endpoint with(Credentials others) {
         return new Endpoint(address, port, user, trust, others, via, legacyAlgorithms);
     }
 
-    /** The same, known in another way. */
+    /** Returns a copy that verifies the host key differently. */
     public Endpoint with(HostTrust other) {
         return new Endpoint(address, port, user, other, credentials, via, legacyAlgorithms);
     }
 
-    /** The outputs that describe this endpoint in the state; secrets stay secret values. */
+    /** Returns the outputs that describe this endpoint in the state. Secrets remain secret values. */
     public Entries toOutputs() {
         TreeMap<String, Value> outputs = new TreeMap<>();
         outputs.put("address", new Text(address));
@@ -87,7 +89,7 @@ public record Endpoint(
         return new Entries(outputs);
     }
 
-    /** Reads what {@link #toOutputs} wrote; empty where there is no address yet. */
+    /** Parses the result of {@link #toOutputs}. Returns empty if the host has no address yet. */
     public static Optional<Endpoint> fromOutputs(Entries outputs) {
         return Values.textOf(outputs, "address")
                 .map(address -> new Endpoint(
@@ -121,6 +123,6 @@ public record Endpoint(
                 Values.textOf(outputs, "known_hosts").map(text -> new HostTrust.KnownHosts(Path.of(text)));
         return line.or(() -> print)
                 .or(() -> file)
-                .orElseThrow(() -> new IllegalArgumentException("an endpoint says nothing about its host key"));
+                .orElseThrow(() -> new IllegalArgumentException("the endpoint has no host_key, host_fingerprint or known_hosts"));
     }
 }

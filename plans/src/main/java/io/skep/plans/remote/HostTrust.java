@@ -2,10 +2,12 @@ package io.skep.plans.remote;
 
 import java.nio.file.Path;
 
-/** How a host's SSH key is known before first contact. There is no way to trust any key. */
+/**
+ * Specifies how a host's SSH key is verified, starting with the first connection. There is no option to accept any key.
+ */
 public sealed interface HostTrust {
 
-    /** The exact public key, as a line {@code ssh-ed25519 AAAA...}: hosts whose key skep made. */
+    /** The exact public key, as a line such as {@code ssh-ed25519 AAAA...}. Used for hosts whose key skep generated. */
     record PublicKey(String line) implements HostTrust {}
 
     /** The key's fingerprint, {@code SHA256:...}, as ssh-keygen -l prints it. */

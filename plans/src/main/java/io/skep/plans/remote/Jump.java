@@ -1,15 +1,18 @@
 package io.skep.plans.remote;
 
-/** What a host is reached through that is not reached from here: ssh's jump host, a bastion. */
+/** An SSH jump host (bastion) through which skep connects to a host that is not directly reachable. */
 public sealed interface Jump {
 
     /**
-     * A machine, with all that is needed to reach it. It may have a jump of its own before it.
+     * A jump host with its own endpoint, which may in turn have a jump host.
      *
-     * @param name what it is called in messages
+     * @param name the name to use in messages
      */
     record Machine(String name, Endpoint endpoint) implements Jump {}
 
-    /** Another host of the topology, by its address {@code host.bravo}: {@link JumpResolver} tells how that one is reached. */
+    /**
+     * Another host of the topology, given by an address such as {@code host.bravo}. {@link JumpResolver} looks up its
+     * endpoint.
+     */
     record OfTopology(String host) implements Jump {}
 }

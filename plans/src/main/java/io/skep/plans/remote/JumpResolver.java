@@ -8,17 +8,18 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Fills in the way to a host that leads through other hosts of its topology, from what is known of these now: they may have moved since
- * the host was recorded. Pure.
+ * Resolves jump hosts that are other hosts of the topology. It uses their latest outputs, because their addresses may
+ * have changed since the host was stored. Has no side effects.
  *
- * @param outputs the newest outputs of a host; {@link Entries#NONE} where nothing is known
+ * @param outputs returns the latest outputs of a host, or {@link Entries#NONE} if nothing is known
  */
 public record JumpResolver(Function<Address, Entries> outputs) {
 
     /**
-     * The outputs of a host, from which {@link Endpoint#fromOutputs} reads the whole way.
+     * Returns a host's outputs with all jump hosts filled in, so that {@link Endpoint#fromOutputs} can read the whole
+     * route.
      *
-     * @throws RemoteException where the way leads through a host without an address, which may get one, or in a circle
+     * @throws RemoteException if a jump host has no address yet (retryable), or if the jump hosts form a cycle
      */
     public Entries to(Address host) throws RemoteException {
         return complete(outputs.apply(host), new ArrayList<>(List.of(host.toString())));
@@ -35,8 +36,7 @@ public record JumpResolver(Function<Address, Entries> outputs) {
         }
         if (before.contains(through)) {
             throw new RemoteException(
-                    "the way to " + before.getFirst() + " leads in a circle: " + String.join(" through ", before)
-                            + " through " + through,
+                    "the jump hosts of " + before.getFirst() + " form a cycle: " + String.join(" through ", before) + " through " + through,
                     false);
         }
         before.add(through);

@@ -15,22 +15,22 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The lines of an OpenSSH known_hosts file, in the format of sshd(8), SSH_KNOWN_HOSTS FILE FORMAT: plain, hashed and wildcard names,
- * {@code [name]:port}, {@code @revoked}, {@code @cert-authority}. A line that cannot be read matches no host.
+ * A parsed OpenSSH known_hosts file, in the format of sshd(8), SSH_KNOWN_HOSTS FILE FORMAT. Supports plain, hashed and
+ * wildcard names, {@code [name]:port}, {@code @revoked} and {@code @cert-authority}. A malformed line matches no host.
  */
 public record KnownHostsFile(List<Line> lines) {
 
-    /** What a line says of its key. */
+    /** The role of the key on a line. */
     public enum Mark {
-        /** It is a host's. */
+        /** A host key. */
         HOST,
-        /** It signs certificates of hosts. */
+        /** The key of a certificate authority that signs host certificates. */
         AUTHORITY,
-        /** It must not be accepted. */
+        /** A key that must not be accepted. */
         REVOKED
     }
 
-    /** One key for one or more hosts; {@code number} counts from 1, and {@code key} is in base64. */
+    /** One key for one or more hosts. {@code number} is the 1-based line number, and {@code key} is in base64. */
     public record Line(int number, String names, String type, String key, Mark mark) {}
 
     /** Reads a file. One that is missing or not a regular file, such as /dev/null, lists no host. */
@@ -47,7 +47,7 @@ public record KnownHostsFile(List<Line> lines) {
         return new KnownHostsFile(List.copyOf(lines));
     }
 
-    /** The keys listed for an address and port, in the order of the file. */
+    /** Returns the lines that match an address and port, in file order. */
     public List<Line> of(String address, int port) {
         String name = port == 22 ? address : "[" + address + "]:" + port;
         return lines.stream().filter(line -> names(line.names, name)).toList();
@@ -66,7 +66,7 @@ public record KnownHostsFile(List<Line> lines) {
         }
     }
 
-    /** A mark that is not known forbids its key: it must not be taken for more than it says. */
+    /** Parses a marker. An unknown marker counts as revoked, so that its key never gets more trust than intended. */
     private static Mark mark(String word) {
         return word.equals("@cert-authority") ? Mark.AUTHORITY : Mark.REVOKED;
     }
@@ -111,13 +111,13 @@ public record KnownHostsFile(List<Line> lines) {
             return false;
         }
         try {
-            // The format fixes HMAC-SHA1; it hides names and proves nothing.
+            // The file format requires HMAC-SHA1. It only hides host names and authenticates nothing.
             Mac mac = Mac.getInstance("HmacSHA1");
             mac.init(new SecretKeySpec(Base64.getDecoder().decode(parts[2]), "HmacSHA1"));
             byte[] expected = Base64.getDecoder().decode(parts[3]);
             return MessageDigest.isEqual(expected, mac.doFinal(name.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java has no HMAC-SHA1", missing);
+            throw new IllegalStateException("this Java runtime does not support HMAC-SHA1", missing);
         }
     }
 }

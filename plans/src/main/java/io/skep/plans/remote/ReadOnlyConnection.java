@@ -3,20 +3,23 @@ package io.skep.plans.remote;
 import java.util.Optional;
 
 /**
- * A host one may look at but not change: what planning gets. Safe for use by several threads at once. Every method
- * fails with {@link RemoteException} when the host cannot be reached.
+ * A connection that can read from its host but not modify it. Refresh and planning receive one. Every method throws
+ * {@link RemoteException} if the host is unreachable. Thread-safe.
  */
 public interface ReadOnlyConnection {
 
-    /** Runs a command made with {@link Command#reading}; any other is refused with IllegalArgumentException. */
+    /**
+     * Runs a command created with {@link Command#reading}. Any other command causes an {@link
+     * IllegalArgumentException}.
+     */
     CommandResult look(Command command) throws RemoteException, InterruptedException;
 
-    /** The content of a remote file, read with the rights of root; empty where there is no such file. */
+    /** Reads a remote file as root. Returns empty if the file does not exist. */
     Optional<byte[]> download(String path) throws RemoteException, InterruptedException;
 
     /**
-     * Opens a stream to a unix socket on the host, as a user who may use it. Only {@code swarm.engineapi} calls this;
-     * during planning it sends nothing but GET requests.
+     * Opens a stream to a Unix socket on the host, as a user with access to it. Only {@code swarm.engineapi} calls
+     * this, and during planning it sends only GET requests.
      */
     RemoteStream dial(String socketPath) throws RemoteException, InterruptedException;
 }

@@ -3,10 +3,12 @@ package io.skep.plans.remote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something went wrong on, or on the way to, a host. The message names the host and the cause in words for people and
- * holds no secret. {@code retryable} says that the same act may succeed when tried again (host still booting,
- * connection lost); it is false for a refused key, a changed host key, a command that failed. {@code open} says that nobody knows what
- * became of the act: it may have been done, or still be going on.
+ * A failure on a host or on the connection to it. The message names the host and the cause for the user, and contains
+ * no secrets.
+ *
+ * <p>{@code retryable} means that the same operation may succeed if repeated, for example when the host is still
+ * booting or the connection was lost. It is false for a rejected key, a changed host key or a failed command. {@code
+ * open} means that the outcome is unknown: the operation may have completed or may still be running.
  */
 public class RemoteException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -28,22 +30,28 @@ public class RemoteException extends Exception {
         this.open = open;
     }
 
-    /** The act is not waited for any longer, and may still be going on: trying it again at once would not help. */
+    /**
+     * Creates an exception for an operation that skep stopped waiting for and that may still be running. An immediate
+     * retry would not help.
+     */
     public static RemoteException stillOpen(String message) {
         return new RemoteException(message, false, true, null);
     }
 
-    /** The same, with what came in between. */
+    /** Like {@link #stillOpen(String)}, with a cause. */
     public static RemoteException stillOpen(String message, Throwable cause) {
         return new RemoteException(message, false, true, cause);
     }
 
-    /** Whether the act may have been done or may still be going on: whoever resumes it looks for it instead of beginning anew. */
+    /**
+     * Returns whether the operation may have completed or may still be running. If so, a resumed step must look for it
+     * instead of starting it again.
+     */
     public boolean open() {
         return open;
     }
 
-    /** Whether trying the same act again may help. */
+    /** Returns whether repeating the operation may succeed. */
     public boolean retryable() {
         return retryable;
     }

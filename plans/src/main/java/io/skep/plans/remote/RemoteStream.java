@@ -4,14 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A two-way byte stream to a unix socket of a host, through its SSH connection. Closed by whoever opened it. */
+/**
+ * A bidirectional byte stream to a Unix socket on a host, tunneled through SSH. The caller that opens it must close it.
+ */
 public interface RemoteStream extends AutoCloseable {
 
     InputStream in();
 
     OutputStream out();
 
-    /** Whether reading and writing never wait for anybody, as in memory: then nobody needs to watch over their time. */
+    /** Returns whether reads and writes never block, as with an in-memory stream. Such a stream needs no timeout. */
     default boolean neverWaits() {
         return false;
     }

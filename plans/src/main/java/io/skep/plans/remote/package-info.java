@@ -1,4 +1,7 @@
-/** Words for acting on a host: endpoint, command, output, connection. Values and interfaces only; how it is done is the provision room's. */
+/**
+ * The types for working with a host: endpoints, commands, results and connections. The {@code provision} module
+ * implements the interfaces.
+ */
 @NullMarked
 package io.skep.plans.remote;
 

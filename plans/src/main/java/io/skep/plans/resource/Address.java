@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The only way to refer to a resource anywhere: {@code kind.name}, {@code kind.name["key"]} for an instance of
- * {@code for_each}, {@code kind.name[0]} for one of {@code count}; in a module with its path before it, as in
- * {@code module.shop["a"].host.web}. Ordered by kind, module, name, then key (numbers by value).
+ * Identifies a resource everywhere in skep: {@code kind.name}, {@code kind.name["key"]} for a {@code for_each}
+ * instance, or {@code kind.name[0]} for a {@code count} instance. Inside a module, the module path comes first, as in
+ * {@code module.shop["a"].host.web}. Addresses sort by kind, module, name and key, with numeric keys compared by value.
  *
- * @param module the path of the module it stands in, {@code module.shop["a"].module.db}; empty at the top
- * @param key the text between the brackets: {@code "charlie"} with its quotes, or a number
+ * @param module the module path, such as {@code module.shop["a"].module.db}; empty for the root module
+ * @param key the text between the brackets: a quoted string such as {@code "charlie"}, or a number
  */
 public record Address(String module, String kind, String name, Optional<String> key) implements Comparable<Address> {
 
@@ -23,27 +23,27 @@ public record Address(String module, String kind, String name, Optional<String> 
     private static final Pattern FORM =
             Pattern.compile("((?:" + MODULE + "\\.)*)([\\w-]+)\\.([^\\[\\]]+?)(?:" + KEY + ")?");
 
-    /** The address of a resource that has no instances and stands in no module. */
+    /** Returns the address of a single-instance resource in the root module. */
     public static Address of(String kind, String name) {
         return new Address("", kind, name, Optional.empty());
     }
 
-    /** The address of an instance of {@code for_each}. */
+    /** Returns the address of a {@code for_each} instance. */
     public static Address each(String kind, String name, String key) {
         return of(kind, name).instance(key);
     }
 
-    /** The address of an instance of {@code count}. */
+    /** Returns the address of a {@code count} instance. */
     public static Address counted(String kind, String name, int index) {
         return of(kind, name).instance(index);
     }
 
-    /** Reads an address as {@link #toString} writes it; fails with IllegalArgumentException on anything else. */
+    /** Parses the format of {@link #toString}. Throws {@link IllegalArgumentException} for anything else. */
     public static Address parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is not an address; one looks like host.web or host.web[\"a\"]");
+                    "\"" + text + "\" is not a valid address; expected a form such as host.web or host.web[\"a\"]");
         }
         String modules = matcher.group(1);
         String module = modules.isEmpty() ? "" : modules.substring(0, modules.length() - 1);
@@ -51,28 +51,40 @@ public record Address(String module, String kind, String name, Optional<String> 
                 module, matcher.group(4).intern(), matcher.group(5).intern(), Optional.ofNullable(matcher.group(6)));
     }
 
-    /** A bound that is ordered before all addresses of a kind, and behind those of the kinds before it. */
+    /** Returns a lower bound that sorts before all addresses of a kind and after those of earlier kinds. */
     public static Address before(String kind) {
         return of(kind, "");
     }
 
-    /** The bound behind all addresses of a kind: no word lies between one and the same with a NUL at its end. */
+    /**
+     * Returns an upper bound for all addresses of a kind. No string sorts between the kind and the kind followed by
+     * NUL.
+     */
     public static Address behind(String kind) {
         return before(kind + '\0');
     }
 
-    /** Whether it stands in a module, at whatever depth; a path without a key means all instances. */
+    /**
+     * Returns whether this address is inside the given module, at any depth. A path without a key matches all instances
+     * of the module.
+     */
     public boolean isBelow(String path) {
         return path.startsWith("module.")
                 && (module.equals(path) || module.startsWith(path + ".") || module.startsWith(path + "["));
     }
 
-    /** Whether it is that of a module, {@code module.shop["a"]}, which reads like that of a resource of such a kind. */
+    /**
+     * Returns whether this is the address of a module, such as {@code module.shop["a"]}, which parses as a resource of
+     * kind {@code module}.
+     */
     public boolean isModule() {
         return kind.equals("module");
     }
 
-    /** Whether naming this names the other: it is the same or stands in this module. Where this has no key, at whatever level, any will do. */
+    /**
+     * Returns whether {@code other} is this address or is inside the module that it names. At every level, a missing
+     * key in this address matches any key.
+     */
     public boolean covers(Address other) {
         List<Address> levels = levels();
         List<Address> others = other.levels();
@@ -82,7 +94,7 @@ public record Address(String module, String kind, String name, Optional<String> 
                                 || levels.get(level).equals(others.get(level).block()));
     }
 
-    /** The modules it stands in from the outermost on, then itself; each without the path before it. */
+    /** Returns the enclosing modules from the outermost inward, then this address, each without its module path. */
     private List<Address> levels() {
         Stream<Address> modules = MODULE.matcher(module)
                 .results()
@@ -91,9 +103,11 @@ public record Address(String module, String kind, String name, Optional<String> 
     }
 
     /**
-     * Where it is once one module has become another. Without keys on both sides all instances keep theirs.
+     * Returns the address after a module has been moved. If neither module address has a key, every instance keeps its
+     * own.
      *
-     * @return empty where it is not in the first, or is in one of several instances that cannot all become the one
+     * @return empty if this address is not in {@code fromModule}, or if it is in one of several instances that cannot
+     *     all move to a single instance
      */
     public Optional<Address> moved(Address fromModule, Address toModule) {
         String from = fromModule.toString();
@@ -104,69 +118,75 @@ public record Address(String module, String kind, String name, Optional<String> 
         return rest.startsWith("[") && toModule.key.isPresent() ? Optional.empty() : Optional.of(in(toModule + rest));
     }
 
-    /** The same in a module. */
+    /** Returns this address inside the given module. */
     public Address in(String path) {
         return new Address(path, kind, name, key);
     }
 
-    /** Its instance of {@code for_each} with that key. */
+    /** Returns the {@code for_each} instance with the given key. */
     public Address instance(String text) {
         String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
         return new Address(module, kind, name, Optional.of('"' + escaped + '"'));
     }
 
-    /** Its instance of {@code count} with that number. */
+    /** Returns the {@code count} instance with the given index. */
     public Address instance(int index) {
         return new Address(module, kind, name, Optional.of(Integer.toString(index)));
     }
 
-    /** The same name and key under another kind: the engine of a host, the node of an engine. */
+    /**
+     * Returns the address with the same name and key but another kind, such as the engine of a host or the node of an
+     * engine.
+     */
     public Address as(String otherKind) {
         return new Address(module, otherKind, name, key);
     }
 
-    /** The block it comes from: without the key of its instance. */
+    /** Returns the address of the declaring block, without the instance key. */
     public Address block() {
         return new Address(module, kind, name, Optional.empty());
     }
 
-    /** The key without quotes: {@code charlie}, {@code 0}. */
+    /** Returns the key without quotes, such as {@code charlie} or {@code 0}. */
     public Optional<String> plainKey() {
         return key.map(Address::plain);
     }
 
-    /** The same name with another key, written as in {@link #key}. */
+    /** Returns a copy with another key, in the format of {@link #key}. */
     public Address keyed(Optional<String> otherKey) {
         return new Address(module, kind, name, otherKey);
     }
 
     /**
-     * The address under which the old one is recorded while the new one is made before it is removed: {@code host.web~1}. No name
-     * that is written holds such a sign.
+     * Returns the address of a deposed instance, such as {@code host.web~1}. The old instance is stored there during a
+     * create-before-destroy replacement. Declared names cannot contain a tilde.
      */
     public Address former(int number) {
         return new Address(module, kind, name + "~" + number, key);
     }
 
-    /** Whether it is that of an old one. */
+    /** Returns whether this is the address of a deposed instance. */
     public boolean isFormer() {
         return name.indexOf('~') >= 0;
     }
 
-    /** The address that an old one had; itself where it is none. */
+    /** Returns the original address of a deposed instance, or this address if it is not deposed. */
     public Address current() {
         int sign = name.indexOf('~');
         return sign < 0 ? this : new Address(module, kind, name.substring(0, sign), key);
     }
 
-    /** What people call it: the key of {@code for_each}, else its name, with its number where it is one of {@code count}; a module's names before it. */
+    /**
+     * Returns the short name to display: the {@code for_each} key, or else the name followed by any {@code count}
+     * index. Module names are prepended.
+     */
     public String label() {
         String own = key.map(inner -> inner.startsWith("\"") ? plain(inner) : name + "-" + inner)
                 .orElse(name);
         return modulePrefix() + own;
     }
 
-    /** Name and key as one plain word, a module's names before it: {@code web-a}, {@code shop-web}. */
+    /** Returns the module names, name and key joined with dashes, such as {@code web-a} or {@code shop-web}. */
     public String plainName() {
         return modulePrefix() + name + plainKey().map(inner -> "-" + inner).orElse("");
     }
@@ -191,13 +211,19 @@ public record Address(String module, String kind, String name, Optional<String> 
                 : key;
     }
 
-    /** The instances of a block share their words, and so do all that are read: most need not be spelled out. */
+    /**
+     * Compares by identity first. The instances of a block share their strings, and parsed addresses intern theirs, so
+     * this usually suffices.
+     */
     @SuppressWarnings("ReferenceEquality")
     private static int compare(String one, String other) {
         return one == other ? 0 : one.compareTo(other);
     }
 
-    /** None first, then keys of for_each by their text, then numbers by value. Called often: it makes nothing new. */
+    /**
+     * Orders a missing key first, then {@code for_each} keys as text, then numbers by value. This is a hot path and
+     * does not allocate.
+     */
     private static int compareKeys(String one, String other) {
         return one.length() != other.length() && isNumber(one) && isNumber(other)
                 ? Integer.compare(one.length(), other.length())
@@ -210,7 +236,7 @@ public record Address(String module, String kind, String name, Optional<String> 
 
     @Override
     public int compareTo(Address other) {
-        // Most searches of a plan end at the very same address.
+        // Most lookups in a plan end at the identical object.
         if (this == other) {
             return 0;
         }

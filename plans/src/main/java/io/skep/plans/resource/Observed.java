@@ -3,43 +3,52 @@ package io.skep.plans.resource;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 
-/** What a look at one resource found. */
+/** The result of reading one resource: present, absent, unreachable or foreign. */
 public sealed interface Observed {
 
-    /** The value, beside those of its spec, that is true of a host to which its driver knows no way, as it does not run. */
+    /**
+     * The name of an extra observed value that is true if a host's driver cannot reach the host because it is not
+     * running.
+     */
     String STOPPED = "stopped";
 
-    /** Whether it is a host that is there and does not run: no look waits for its answer. */
+    /** Returns whether this is a host that exists but is not running. Reads do not wait for such a host to respond. */
     default boolean stopped() {
         return this instanceof Present there
                 && Values.boolOf(there.values(), STOPPED).orElse(false);
     }
 
     /**
-     * It is there and it is ours.
+     * The resource exists and belongs to this state.
      *
-     * @param values its attributes, named as in the spec, so that they compare with it
-     * @param outputs facts about it that others may need: addresses, identifiers
+     * @param values its attributes, named as in the spec so that the two can be compared
+     * @param outputs values that other resources may need, such as addresses and IDs
      */
     record Present(Entries values, Entries outputs) implements Observed {}
 
     /**
-     * It is certainly not there. Never the answer to a failed read.
+     * The resource definitely does not exist. A failed read must never produce this result.
      *
-     * @param left what else was made for it and is still there, as the beginning of a sentence, {@code "its network"}: to make it again takes
-     *     that up, and where it is not wanted any more that has to go; empty where nothing is left
+     * @param left a noun phrase, such as {@code "its network"}, for anything that was created for the resource and
+     *     still exists; empty if there is nothing. Recreating the resource reuses the leftovers, and destroying it
+     *     removes them.
      */
     record Absent(String left) implements Observed {
 
-        /** It is not there, and neither is anything else of it. */
+        /** Creates the result for a resource that left nothing behind. */
         public Absent() {
             this("");
         }
     }
 
-    /** One cannot tell: what it is on cannot be reached. {@code why} names the host and the cause. */
+    /**
+     * The resource's state is unknown because its host cannot be reached. {@code reason} names the host and the cause.
+     */
     record Unreachable(String why) implements Observed {}
 
-    /** Something else bears its name, which skep neither made nor adopted; {@code why} says whose it seems to be. */
+    /**
+     * An object with the resource's name exists, but skep neither created nor imported it. {@code reason} says who
+     * appears to own it.
+     */
     record Foreign(String why) implements Observed {}
 }

@@ -1,4 +1,4 @@
-/** One thing skep looks after: its address, what is wanted of it, what was seen of it, and the change between the two. */
+/** The address of a resource, and the result of reading one. */
 @NullMarked
 package io.skep.plans.resource;
 

@@ -3,18 +3,19 @@ package io.skep.plans.simulated;
 import io.skep.plans.remote.RemoteException;
 
 /**
- * What befalls those who act on a simulated world. Asked around every act: a failure before it means that it did not
- * happen, one after it that it did and the answer was lost. An {@link Error} stands for the death of the process that acts.
+ * Injects faults into a simulation. It is called before and after every operation: a failure before means that the
+ * operation did not happen, and a failure after means that it happened but the response was lost. An {@link Error}
+ * simulates a crash of the calling process.
  */
 public interface Fate {
 
-    /** Somebody is about to act at a place: the name of a host, the word of an act. */
+    /** Called before an operation, with the name of the host and of the operation. */
     void before(String place, String act) throws RemoteException, InterruptedException;
 
-    /** The act has happened and its answer is on its way. */
+    /** Called after an operation has taken effect, before its response is delivered. */
     void after(String place, String act) throws RemoteException, InterruptedException;
 
-    /** Nothing ever goes wrong. */
+    /** Injects no faults. */
     Fate KIND = new Fate() {
         @Override
         public void before(String place, String act) {}

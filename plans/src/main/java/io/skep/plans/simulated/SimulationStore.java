@@ -3,18 +3,21 @@ package io.skep.plans.simulated;
 import java.util.function.Supplier;
 
 /**
- * Keeps what a simulated world consists of, piece by piece, so that the world outlives the process that acts on it. Told
- * of every piece that changed, once the change has happened and before anybody hears of it. Safe for any thread.
+ * Persists the objects of a simulation one by one, so that the simulation outlives the process. It is notified of each
+ * change after the change happens and before any client can observe it. Thread-safe.
  */
 public interface SimulationStore {
 
-    /** A piece is as this text says, which is one line; {@code key} has no space. The text is made only where it is kept. */
+    /**
+     * Stores an object as one line of text. {@code key} must not contain spaces. The supplier is called only if the
+     * text is actually stored.
+     */
     void keep(String key, Supplier<String> text);
 
-    /** A piece is gone. */
+    /** Removes an object. */
     void drop(String key);
 
-    /** Keeps nothing: the world lives in memory alone. */
+    /** Stores nothing, so the simulation exists only in memory. */
     SimulationStore NONE = new SimulationStore() {
         @Override
         public void keep(String key, Supplier<String> text) {}

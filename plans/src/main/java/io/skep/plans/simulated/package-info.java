@@ -1,4 +1,4 @@
-/** What all rooms' simulations share: who keeps a simulated world, and what befalls those who act on it. */
+/** Persistence and fault injection, shared by the simulations of all modules. */
 @NullMarked
 package io.skep.plans.simulated;
 

@@ -17,7 +17,7 @@ class LinuxCapabilitiesTest {
     }
 
     @Test
-    void this_machine_has_some_of_them() throws Exception {
+    void the_bounding_set_is_a_non_empty_subset_of_the_known_names() throws Exception {
         assertThat(LinuxCapabilities.ofThisMachine()).isNotEmpty().isSubsetOf(LinuxCapabilities.NAMES);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalDirectoryTest {
 
     @Test
-    void all_that_is_in_it_goes_and_what_a_link_leads_to_stays(@TempDir Path folder) throws IOException {
+    void deletes_recursively_without_following_links(@TempDir Path folder) throws IOException {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         Files.writeString(elsewhere.resolve("kept"), "kept");
         Path gone = folder.resolve("gone");

@@ -23,7 +23,7 @@ class LocalProcessTest {
     Path folder;
 
     @Test
-    void a_program_gives_its_output_its_lines_and_its_status() throws Exception {
+    void returns_the_output_and_exit_status_and_streams_lines() throws Exception {
         List<String> printed = new ArrayList<>();
         List<String> complained = new ArrayList<>();
         CommandResult output = new LocalProcess(
@@ -40,7 +40,7 @@ class LocalProcessTest {
     }
 
     @Test
-    void a_program_runs_in_its_folder() throws Exception {
+    void runs_in_the_given_directory() throws Exception {
         CommandResult output = new LocalProcess(
                         List.of("pwd", "-P"), Optional.of(folder), Optional.empty(), LIMIT, line -> {}, line -> {})
                 .run();
@@ -48,15 +48,15 @@ class LocalProcessTest {
     }
 
     @Test
-    void a_program_that_takes_too_long_is_ended() throws Exception {
+    void terminates_a_program_that_times_out() throws Exception {
         CommandResult output = LocalProcess.quiet(List.of("sleep", "60"), Duration.ofMillis(50))
                 .run();
         assertThat(output.exit()).isEqualTo(124);
-        assertThat(output.err()).contains("sleep was given up");
+        assertThat(output.err()).contains("sleep timed out");
     }
 
     @Test
-    void a_child_in_the_background_that_holds_the_pipe_is_not_waited_for() throws Exception {
+    void does_not_wait_for_a_background_child_that_holds_the_pipe() throws Exception {
         Path file = folder.resolve("child");
         CommandResult output = LocalProcess.quiet(
                         List.of("sh", "-c", "echo begun; sleep 600 & echo $! > \"$0\"", file.toString()), LIMIT)
@@ -69,7 +69,7 @@ class LocalProcessTest {
     }
 
     @Test
-    void success_without_having_read_everything_is_a_failure() {
+    void fails_if_the_program_succeeds_without_reading_all_input() {
         byte[] large = new byte[1_000_000];
         assertThatThrownBy(() ->
                         LocalProcess.quiet(List.of("true"), LIMIT).fed(large).run())

@@ -24,17 +24,17 @@ class CommandTest {
                 "~root | '~root'",
                 "\"\" | ''",
             })
-    void a_word_is_quoted_so_that_the_shell_takes_it_as_it_is(String word, String quoted) {
+    void quotes_an_argument_so_that_the_shell_takes_it_literally(String word, String quoted) {
         assertThat(Command.reading("echo", word).line()).isEqualTo("echo " + quoted);
     }
 
     @Test
-    void a_line_break_stays_inside_its_word() {
+    void a_line_break_stays_inside_its_argument() {
         assertThat(Command.reading("echo", "a\nrm -rf /").line()).isEqualTo("echo 'a\nrm -rf /'");
     }
 
     @Test
-    void commands_join_with_shell_words() {
+    void joins_commands_with_shell_operators() {
         Command read = Command.reading("test", "-e", "/a");
         Command change = Command.changing("touch", "/a b");
 
@@ -45,7 +45,7 @@ class CommandTest {
     }
 
     @Test
-    void a_joined_command_changes_when_either_part_does_and_takes_the_longer_limit() {
+    void a_joined_command_mutates_if_either_part_does_and_uses_the_longer_timeout() {
         Command read = Command.reading("true").within(Duration.ofSeconds(5));
         Command change = Command.changing("reboot").within(Duration.ofSeconds(9));
 
@@ -55,7 +55,7 @@ class CommandTest {
     }
 
     @Test
-    void what_is_fed_to_a_command_is_not_in_its_text() {
+    void standard_input_is_not_part_of_the_command_text() {
         Command command =
                 Command.changing("chpasswd").fed("root:hunter2".getBytes(java.nio.charset.StandardCharsets.UTF_8));
 

@@ -31,7 +31,7 @@ class JumpResolverTest {
     }
 
     @Test
-    void an_endpoint_is_read_as_it_was_written_with_its_secrets_and_its_way() {
+    void an_endpoint_round_trips_with_its_secrets_and_jump_hosts() {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.a", Entries.NONE));
         Optional<Path> file = Optional.of(Path.of("/keys/id"));
         Credentials all =
@@ -47,7 +47,7 @@ class JumpResolverTest {
     }
 
     @Test
-    void a_way_through_other_hosts_is_that_of_these_hosts_now() throws RemoteException {
+    void resolves_jump_hosts_from_their_current_outputs() throws RemoteException {
         known(ALPHA, at("192.0.2.1"));
         known(BRAVO, at("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
         known(CHARLIE, at("192.0.2.3").through(new Jump.OfTopology("host.bravo")));
@@ -62,7 +62,7 @@ class JumpResolverTest {
     }
 
     @Test
-    void a_machine_may_itself_be_behind_a_host() throws RemoteException {
+    void an_external_jump_host_can_be_behind_a_topology_host() throws RemoteException {
         known(ALPHA, at("192.0.2.1"));
         Jump machine = new Jump.Machine("gate", at("192.0.2.7").through(new Jump.OfTopology("host.alpha")));
         known(BRAVO, at("192.0.2.2").through(machine));
@@ -73,7 +73,7 @@ class JumpResolverTest {
     }
 
     @Test
-    void a_host_without_an_address_is_waited_for_and_a_circle_is_not() {
+    void a_jump_host_without_an_address_is_retryable_but_a_cycle_is_not() {
         known(BRAVO, at("192.0.2.2").through(new Jump.OfTopology("host.alpha")));
         assertThatThrownBy(() -> route.to(BRAVO))
                 .isInstanceOfSatisfying(
@@ -87,6 +87,6 @@ class JumpResolverTest {
                         RemoteException.class,
                         failed -> assertThat(failed.retryable()).isFalse())
                 .hasMessage(
-                        "the way to host.bravo leads in a circle: host.bravo through host.alpha through host.bravo");
+                        "the jump hosts of host.bravo form a cycle: host.bravo through host.alpha through host.bravo");
     }
 }

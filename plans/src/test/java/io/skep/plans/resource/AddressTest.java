@@ -15,18 +15,18 @@ class AddressTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"host.web", "host.web[\"eu-1\"]", "host.web[12]", "service.hello-global", "host.w[\"a\\\"b\"]"})
-    void text_and_address_turn_into_each_other(String text) {
+    void parse_and_to_string_round_trip(String text) {
         assertThat(Address.parse(text)).hasToString(text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "host", "host.", ".web", "host.web[", "host.web[a]", "host.web[\"a]"})
-    void anything_else_is_refused(String text) {
+    void rejects_a_malformed_address(String text) {
         assertThatThrownBy(() -> Address.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void those_of_a_kind_are_found_in_all_modules_and_not_under_a_longer_word() {
+    void the_bounds_of_a_kind_span_all_modules_and_exclude_longer_kinds() {
         TreeSet<Address> all = new TreeSet<>();
         List.of("engine.a", "config.a", "config.z[3]", "module.m.config.b", "config_network.a", "conf.a")
                 .forEach(text -> all.add(Address.parse(text)));
@@ -45,7 +45,7 @@ class AddressTest {
     }
 
     @Test
-    void kind_comes_first_then_module_then_name_then_no_key_then_texts_then_numbers() {
+    void sorts_by_kind_module_name_and_key() {
         List<String> ordered = List.of(
                 "engine.z",
                 "host.w",
@@ -71,7 +71,7 @@ class AddressTest {
     @CsvSource(
             quoteCharacter = '`',
             value = {"host.web, web", "host.w[\"eu-1\"], eu-1", "host.w[2], w-2", "host.w[\"a\\\"b\"], a\"b"})
-    void people_call_an_instance_by_its_key_or_number(String address, String label) {
+    void labels_an_instance_by_its_key_or_index(String address, String label) {
         assertThat(Address.parse(address).label()).isEqualTo(label);
     }
 }

@@ -30,15 +30,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How a plan is applied: lock, read the state, look again, refuse what is stale, look over what it works on, open the journal, carry out
- * the steps, write the snapshot. Killed at any moment, the next plan and apply reach the goal.
+ * Applies a plan: locks and loads the state, refreshes, rejects a stale plan, runs the preflight checks, opens the
+ * journal, executes the steps and writes a state snapshot.
+ *
+ * <p>If the process is killed at any point, the next plan and apply still reach the desired state.
  */
 public final class ApplyOperation {
     private final OperationContext setting;
     private final StopSignal stop;
     private final Preflight preflight;
 
-    /** One before which nothing is looked over. */
+    /** Creates an operation that skips the preflight checks. */
     public ApplyOperation(OperationContext setting, StopSignal stop) {
         this(setting, stop, Preflight.NONE);
     }
@@ -50,8 +52,10 @@ public final class ApplyOperation {
     }
 
     /**
-     * Tells it. Failed steps are in the outcome. Fails with {@link StalePlanException}, Unfit or Locked before anything is changed, and with
-     * UncheckedIOException where the journal or the snapshot cannot be written.
+     * Applies the plan. Failed steps are reported in the result.
+     *
+     * <p>Throws {@link StalePlanException}, {@code PreflightFailure} or {@code StateLockedException} before anything is
+     * changed, and {@code UncheckedIOException} if the journal or the snapshot cannot be written.
      */
     public ApplyResult tell(Plan plan) throws InterruptedException {
         SecretDigest digests = new SecretDigest(plan.lineage());
@@ -82,20 +86,23 @@ public final class ApplyOperation {
         }
     }
 
-    /** A plan of a state that had not yet begun anything may be applied where that state was never stored. */
+    /** Loads the state. If there is none, a plan created from a never-applied state (serial 0) initializes it. */
     private State stateFor(Plan plan) {
         return setting.store().load().orElseGet(() -> {
             if (plan.serial() > 0) {
-                throw new StalePlanException("The plan was made for a state that is not in this folder. Run plan again.");
+                throw new StalePlanException("The plan was created for a state that is not in this directory. Run `skep plan` again.");
             }
             return setting.store().begin(plan.topology(), plan.lineage());
         });
     }
 
-    /** The state as it is stored, and as it is once what the plan notes is written down. */
+    /** The state as stored, and the state after the plan's state updates have been applied to it. */
     private record Start(State stored, State noted) {}
 
-    /** Looks before anything is set aside, as the plan did: how a service is seen depends on which of its networks are former ones. */
+    /**
+     * Refreshes before any instance is deposed, as planning did. The order matters because a service's observed state
+     * depends on which of its networks are deposed.
+     */
     private Looked lookedAsPlanned(State stored, Plan plan, StalePlanCheck stale) throws InterruptedException {
         List<JournalEntry.Moved> aside = plan.setAside();
         List<JournalEntry> others = new ArrayList<>(plan.terms().notes());

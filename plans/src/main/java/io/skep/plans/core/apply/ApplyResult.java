@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of an apply.
+ * The result of an apply.
  *
- * @param state as it is recorded now
- * @param done ids of the steps that are done, in the order in which they ended
- * @param failed steps that failed, in the order in which they did
- * @param skipped ids of the steps that are not done, because something before them failed or the user stopped
- * @param interrupted whether the user stopped it
- * @param warnings what the checks say after it
+ * @param state the state after the apply
+ * @param done IDs of the completed steps, in order of completion
+ * @param failed the failed steps, in order of failure
+ * @param skipped IDs of the steps that did not complete because an earlier step failed or the user stopped the apply
+ * @param interrupted whether the user stopped the apply
+ * @param warnings the warnings that {@code check} blocks produced after the apply
  */
 public record ApplyResult(
         State state,
@@ -28,9 +28,9 @@ public record ApplyResult(
     /**
      * A step that failed.
      *
-     * @param error for people; it holds no secret
-     * @param goal the word for how it ended, where all was sent and the cluster ended elsewhere ({@code rolled-back})
-     * @param shortage what a cloud has no more of, where that is why
+     * @param error a message for the user; contains no secrets
+     * @param goal the outcome, such as {@code rolled-back}, if every request was sent but the cluster did not converge
+     * @param shortage the cloud capacity that ran out, if that caused the failure
      */
     public record Failure(
             String step,
@@ -47,14 +47,14 @@ public record ApplyResult(
         warnings = List.copyOf(warnings);
     }
 
-    /** The one way in which everything that failed missed its goal, where there is one. */
+    /** Returns the convergence outcome that all failures share, if there is one. */
     public Optional<String> missed() {
         return failed.stream().map(Failure::goal).distinct().count() == 1
                 ? failed.getFirst().goal()
                 : Optional.empty();
     }
 
-    /** Whether everything planned was done. */
+    /** Returns whether every planned step completed. */
     public boolean complete() {
         return failed.isEmpty() && skipped.isEmpty() && !interrupted;
     }

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The preflight context of one apply. */
+/** The {@link PreflightContext} of one apply, backed by the refresh that precedes it. */
 record DefaultPreflightContext(RefreshView sight, Redactor redaction) implements PreflightContext {
 
     @Override
@@ -30,7 +30,10 @@ record DefaultPreflightContext(RefreshView sight, Redactor redaction) implements
         return redaction.covered(text);
     }
 
-    /** A refused apply does not advance the serial, so only the time separates its detached commands from those of the next one. */
+    /**
+     * A rejected apply does not advance the serial, so only the time distinguishes its detached commands from those of
+     * the next apply.
+     */
     @Override
     public String stepId() {
         return "preflight-" + now().toEpochMilli();
@@ -55,7 +58,9 @@ record DefaultPreflightContext(RefreshView sight, Redactor redaction) implements
         return sight.resolution().known(entries);
     }
 
-    /** Progress lines belong to a step, and none runs yet. A check reports through its findings. */
+    /**
+     * Discards the line: progress belongs to a step, and no step is running yet. A check reports through its findings.
+     */
     @Override
     public void say(String line) {}
 

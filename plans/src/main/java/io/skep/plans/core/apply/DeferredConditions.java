@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The conditions and checks of a plan while it is carried out: what was not known when it was made is judged now. Safe for any thread. */
+/** Evaluates, during an apply, the conditions and checks whose values were unknown at plan time. Thread-safe. */
 final class DeferredConditions {
     private final PlanMetadata terms;
     private final DeferredValues resolution;
@@ -24,12 +24,12 @@ final class DeferredConditions {
         this.resolution = resolution;
     }
 
-    /** Fails with UserError where something must hold before this resource is touched, and does not. */
+    /** Throws {@link UserError} if a precondition of the resource fails. */
     void before(Address address) {
         require("Precondition", terms.conditions(address).before());
     }
 
-    /** Fails with UserError where something must hold of this resource now, and does not. */
+    /** Throws {@link UserError} if a postcondition of the resource fails. */
     void after(Address address) {
         require("Postcondition", terms.conditions(address).after());
     }
@@ -40,7 +40,10 @@ final class DeferredConditions {
         });
     }
 
-    /** What does not hold of resources that the plan did not touch, once all is done. */
+    /**
+     * Returns the failed conditions of the resources that the plan did not touch. Called after all steps have
+     * completed.
+     */
     List<ApplyResult.Failure> ofUntouched(Set<Address> touched) {
         List<ApplyResult.Failure> failures = new ArrayList<>();
         terms.conditions().forEach((address, conditions) -> {
@@ -61,7 +64,7 @@ final class DeferredConditions {
         return failures;
     }
 
-    /** What the checks say now. */
+    /** Evaluates the {@code check} blocks and returns a warning for each failed assertion. */
     List<Diagnostic> checks() {
         return terms.checks().stream()
                 .map(check -> new Check(

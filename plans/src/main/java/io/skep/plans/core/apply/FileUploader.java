@@ -9,14 +9,17 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 
 /**
- * Brings a file to a host before a plan needs it: one whose content no plan may hold. Whoever calls it sees to it that the file
- * means nothing until the plan takes it up.
+ * Uploads a file that a plan will need but must not contain. The caller must ensure that the file has no effect until
+ * the plan uses it.
  *
- * @param window in which the host was seen
+ * @param window the context in which the host was refreshed
  */
 public record FileUploader(OperationContext setting, ReadContext window) {
 
-    /** Writes it as {@link io.skep.plans.remote.Connection#upload(byte[], String, String)} does, readable by root only. */
+    /**
+     * Writes the file as {@link io.skep.plans.remote.Connection#upload(byte[], String, String)} does, readable by root
+     * only.
+     */
     public void bring(Address host, byte[] content, String path) throws RemoteException, InterruptedException {
         DeferredValues resolution = new DeferredValues(setting.resolving(), window::outputs);
         setting.hosts()

@@ -28,7 +28,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What is written into the journal for a plan, and when. Immutable but for what the facts learn. */
+/**
+ * Builds the journal entries for a plan. Immutable, except that the resource outputs it reads change during the apply.
+ */
 final class JournalEntries {
     private final Plan plan;
     private final ResourceOutputs facts;
@@ -46,26 +48,26 @@ final class JournalEntries {
         Map<Address, ResourceStatus> undergoing = new HashMap<>();
         for (PlannedStep step : plan.steps()) {
             boolean first = undergoing.put(step.step().address(), step.doing()) != step.doing();
-            // An operation leaves its resource as it is recorded.
+            // The steps of an operation leave the resource's stored spec unchanged.
             if (first && step.doing() != ResourceStatus.SETTLED) {
                 opening.add(step.id());
             }
         }
     }
 
-    /** The change a step belongs to. */
+    /** Returns the change to which a step belongs. */
     Change change(PlannedStep step) {
         return changes.getOrDefault(
                 step.step().address(), new Change.NoOp(step.step().address()));
     }
 
-    /** Whether a step is the first of making or changing a resource, or of removing one that is made anew. */
+    /** Returns whether a step is the first of a create, of an update, or of the destroy half of a replacement. */
     boolean opens(PlannedStep step) {
         boolean removed = step.doing() == ResourceStatus.REMOVING && !(change(step) instanceof Change.Replace);
         return opening.contains(step.id()) && !removed;
     }
 
-    /** What is intended, on the first step of a resource's making, changing or removing. */
+    /** Returns the intent to journal if the step is the first of a create, update or destroy. */
     Optional<Intent> intent(PlannedStep step) {
         if (!opening.contains(step.id())) {
             return Optional.empty();
@@ -80,15 +82,16 @@ final class JournalEntries {
         return Optional.of(new Intent(step.doing(), afresh, resolution.known(wanted.spec()), wanted.needs()));
     }
 
-    /** What is recorded once the last step of a resource is done. */
+    /** Returns the entry to write once the last step of a resource has completed. */
     JournalEntry settled(Address address) {
         Resource wanted = plan.wanted().get(address);
         return wanted == null ? new JournalEntry.Gone(address) : new JournalEntry.Settled(reached(wanted));
     }
 
     /**
-     * What the looks found that is written down before any step: the records of resources that need no change, where they are no longer as things
-     * are, and what an earlier run made and could not tell of.
+     * Returns the refresh results to journal before the first step: the new state of resources that need no change but
+     * whose stored state is outdated, and the outputs of resources that an earlier run created but did not get to
+     * record.
      */
     List<JournalEntry> refreshed(State state, Map<Address, Observed> seen, StoredJson form) {
         List<JournalEntry> entries = new ArrayList<>();
@@ -111,7 +114,7 @@ final class JournalEntries {
         return entries;
     }
 
-    /** The topology's outputs as far as they are known now, where they are not the recorded ones. */
+    /** Returns an entry with the topology's currently known outputs, or nothing if they equal the stored ones. */
     List<JournalEntry> outputs(State state) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         plan.outputs().forEach((name, value) -> {
@@ -124,7 +127,11 @@ final class JournalEntries {
         return same ? List.of() : List.of(new JournalEntry.Outputs(outputs));
     }
 
-    /** Steps of this run rely on it, and may take away the only way to find it again: a manager that joined unrecorded may be left as the last. */
+    /**
+     * Returns an entry for outputs that the refresh found but the state is missing. This run's steps rely on them and
+     * may remove the only way to find them again: a manager whose join was never recorded may end up as the last
+     * manager.
+     */
     private Optional<JournalEntry> untold(ResourceState begun) {
         TreeMap<String, Value> found = new TreeMap<>(facts.of(begun.address()).entries());
         found.keySet().removeAll(begun.outputs().entries().keySet());

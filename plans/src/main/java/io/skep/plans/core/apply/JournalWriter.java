@@ -12,26 +12,30 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The journal and the state it leads to, kept together. An entry is durable before it counts. When the journal fails, nothing more may be
- * done: all that enter or settle fail from then on. What several threads enter while the journal is being written is written together
- * next, since it is the forcing to disk that takes long. Safe for any thread.
+ * Appends entries to the journal and maintains the state that results from them. An entry affects the state only once
+ * it is durable.
+ *
+ * <p>Entries that arrive during a write are batched into the next write, because syncing to disk is the slow part.
+ * After a write fails, the apply must not continue, so every later append or flush throws. Thread-safe.
  */
 final class JournalWriter {
     private final Journal journal;
     private final StateBuilder ledger;
-    /** Whose turn it is writes all that is waiting. Taken before the monitor, never within it. */
+    /**
+     * The thread that holds this lock writes all pending entries. Acquired before the monitor, never while holding it.
+     */
     private final ReentrantLock turn = new ReentrantLock();
 
     private Batch waiting = new Batch();
     private Optional<Throwable> broken = Optional.empty();
 
-    /** What is written at one go. */
+    /** Entries that are written together. */
     private static final class Batch {
         private final List<JournalEntry> entries = new ArrayList<>();
         private boolean durable;
     }
 
-    /** The journal cannot be written; the cause says why. */
+    /** Thrown when the journal cannot be written; the cause gives the reason. */
     static final class Broken extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -42,7 +46,10 @@ final class JournalWriter {
 
         private final Throwable cause;
 
-        /** What went wrong, for whoever called the story; what is not in the journal is found by the next plan's look. */
+        /**
+         * Returns the cause for the operation's caller to throw, or throws it if it is an {@link Error}. The next
+         * plan's refresh finds whatever is missing from the journal.
+         */
         RuntimeException failure() {
             if (cause instanceof Error error) {
                 throw error;
@@ -57,7 +64,7 @@ final class JournalWriter {
                 new StateBuilder(new State(state.lineage(), journal.serial(), topology, state.resources(), state.outputs()));
     }
 
-    /** Returns when these entries, one after the other, are durable and count. */
+    /** Appends the entries in order and blocks until they are durable and reflected in the state. */
     void enter(List<JournalEntry> entries) {
         Batch batch = join(entries);
         turn.lock();
@@ -70,12 +77,15 @@ final class JournalWriter {
         }
     }
 
-    /** Enters these with whatever is entered next, or by {@link #settle}: the end of a step needs no write of its own where another begins. */
+    /**
+     * Queues the entries for the next append or {@link #settle}. This lets the end of one step share a write with the
+     * start of the next.
+     */
     void enterLater(List<JournalEntry> entries) {
         join(entries);
     }
 
-    /** Returns when all that was entered is durable and counts. */
+    /** Blocks until all queued entries are durable and reflected in the state. */
     void settle() {
         if (isWaiting()) {
             enter(List.of());
@@ -93,7 +103,7 @@ final class JournalWriter {
         return waiting;
     }
 
-    /** Closes the batch, writes it, and lets it count. */
+    /** Closes the batch to new entries, writes it and applies it to the state. */
     private void write(Batch batch) {
         close(batch);
         try {
@@ -111,7 +121,7 @@ final class JournalWriter {
         }
     }
 
-    /** Called under the monitor. */
+    /** Throws if an earlier write failed. Must be called while holding the monitor. */
     private void refuseBroken() {
         broken.ifPresent(cause -> {
             throw new Broken(cause);

@@ -15,9 +15,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Carries out steps: each when everything before it is done, several at once up to a limit, never two with the same target. A failure
- * stops what comes after it and, except in a teardown, every {@linkplain io.skep.plans.core.model.Step#disruptive disruptive} step. Steps run in virtual threads; a thread that finishes one takes the next, and others are
- * started only for what is ready beyond that, so that a chain wakes nobody. The work grows with the number of steps and edges, not with their square.
+ * Executes the steps of a plan concurrently, up to a limit. A step starts once all its predecessors have completed, and
+ * two steps with the same target never overlap. A failure skips the steps that depend on it and, except in a teardown,
+ * every {@linkplain io.skep.plans.core.model.Step#disruptive disruptive} step.
+ *
+ * <p>Steps run on virtual threads. A thread that finishes a step takes the next one, and new threads start only for
+ * additional ready steps, so a chain of steps wakes no other thread. The cost is linear in the number of steps and
+ * edges.
  */
 final class PlanExecutor {
     private final List<PlannedStep> steps;
@@ -27,10 +31,13 @@ final class PlanExecutor {
     private final StopSignal stop;
     private final EventListener listener;
 
-    /** A permit for each thread that ended, and for each wish to stop. */
+    /** Receives a permit for each worker that exits and for each stop request. */
     private final Semaphore news = new Semaphore(0);
 
-    /** No monitor: C2 of Java 25.0.3 takes this object for one that no other thread sees, and leaves out the caller's locking. */
+    /**
+     * Deliberately not a monitor: the C2 compiler of Java 25.0.3 wrongly concludes that this object is thread-local and
+     * elides the caller's locking.
+     */
     private final ReentrantLock lock = new ReentrantLock();
 
     // Guarded by the lock.
@@ -41,7 +48,7 @@ final class PlanExecutor {
     private Optional<Throwable> unrecorded = Optional.empty();
     private int stopsHeeded;
 
-    /** What the steps came to. */
+    /** The outcome of all steps. {@code fatalError} is a journal failure or a bug that aborted the run. */
     record Result(
             List<String> done, List<Ending.Failed> failed, List<String> skipped, Optional<Throwable> unrecorded) {}
 
@@ -55,14 +62,14 @@ final class PlanExecutor {
         this.ready = new StepQueue(steps);
     }
 
-    /** Runs until nothing runs any more and nothing may begin. */
+    /** Executes steps until none is running and none can start. */
     Result run() {
         stop.wakes(news::release);
         boolean going = askLocked(this::begin);
         while (going) {
             awaitNews();
             going = askLocked(this::goesOn);
-            // Here and not in a step's thread, which may have been interrupted.
+            // Flush here rather than on a worker thread, which may have been interrupted.
             attempt.settle().ifPresent(cause -> doLocked(() -> unrecorded(cause)));
         }
         return result();
@@ -89,7 +96,10 @@ final class PlanExecutor {
         return new Result(done, failed, skipped, unrecorded);
     }
 
-    /** An interrupted caller wants an end at once. */
+    /**
+     * Waits for a worker to exit or for a stop request. An interrupt counts as two stop requests, which abort the
+     * running steps.
+     */
     private void awaitNews() {
         try {
             news.acquire();
@@ -144,7 +154,10 @@ final class PlanExecutor {
         }
     }
 
-    /** The step that this thread goes on with; without one it no longer counts as running. */
+    /**
+     * Records a step's outcome and returns this thread's next step. If there is none, the thread no longer counts as
+     * running.
+     */
     private Optional<PlannedStep> after(Ending ending) {
         heedStop();
         ended(ending);
@@ -152,7 +165,8 @@ final class PlanExecutor {
         if (next.isEmpty()) {
             running.remove(Thread.currentThread());
         } else {
-            // What the last step left behind is not meant for the next; after an interrupt of ours there is none.
+            // Clear any interrupt that the previous step left set. If the executor itself had interrupted it, there
+            // would be no next step.
             Thread.interrupted();
             beginWhatMay();
         }

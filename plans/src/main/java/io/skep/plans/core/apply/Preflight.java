@@ -3,20 +3,22 @@ package io.skep.plans.core.apply;
 import io.skep.plans.core.plan.Plan;
 
 /**
- * Looks over what a plan is about to work on, before its first step. Asked once in an apply, by its thread, while the lock is held and the plan is
- * known not to be stale; nothing has been written or changed by then.
+ * Checks the hosts and the swarm that a plan is about to change, before its first step. Called once per apply, on the
+ * apply's thread, while the state is locked and after the plan is known not to be stale. Nothing has been written or
+ * changed at that point.
  */
 @FunctionalInterface
 public interface Preflight {
 
-    /** Asks nothing of anything. */
+    /** Performs no checks. */
     Preflight NONE = (_, _) -> {};
 
     /**
-     * Fails with {@link io.skep.plans.failure.PreflightFailure} if the plan is certain to fail; lesser problems are reported as warnings. Must not wait long for a host
-     * that does not answer, and must ask nothing where the plan touches nothing it could judge.
+     * Throws {@link io.skep.plans.failure.PreflightFailure} if the plan is certain to fail; lesser problems are
+     * reported as warnings. Must not wait long for an unresponsive host, and must send no requests if the plan touches
+     * nothing that it checks.
      *
-     * @param context with the results of the refresh that has just ended
+     * @param context provides the results of the refresh that has just finished
      */
     void over(Plan plan, PreflightContext context) throws InterruptedException;
 }

@@ -3,12 +3,12 @@ package io.skep.plans.core.apply;
 import io.skep.plans.apply.ApplyContext;
 
 /**
- * What a preflight check may use. A check may stage what the steps will need, such as package lists and downloads, because some failures cannot
- * be known otherwise. It must not change anything that the plan manages.
+ * The context in which preflight checks run. A check may stage what the steps will need, such as package lists and
+ * downloads, because some failures cannot be detected otherwise. It must not change anything that the plan manages.
  */
 public interface PreflightContext extends ApplyContext {
 
-    /** The most hosts to check at once. With 1, checks run in order on the calling thread. */
+    /** Returns the maximum number of hosts to check at once. With 1, checks run in order on the calling thread. */
     int parallelism();
 
     /** Masks every sensitive value that {@link #resolve} has revealed. */

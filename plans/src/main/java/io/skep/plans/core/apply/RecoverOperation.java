@@ -30,9 +30,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a state is made good from the world: list what bears our marks, look at everything wanted or recorded, list again what can only be
- * listed then, adopt what is ours, explain the rest. Changes nothing. What is adopted is recorded as begun, so that the next plan looks at it
- * and the next apply completes it; what the topology does not name any more shows in the next plan as to be removed.
+ * Rebuilds a state from the real infrastructure, without changing anything. It lists the resources labeled with the
+ * topology's name, refreshes everything in the topology or the state, lists again to find what only the refresh made
+ * reachable, adopts the resources that belong to this state, and reports on the rest.
+ *
+ * <p>Adopted resources are stored as partially created, so the next plan refreshes them and the next apply completes
+ * them. The next plan destroys those that are no longer in the topology.
  */
 public final class RecoverOperation {
     private final OperationContext setting;
@@ -41,9 +44,9 @@ public final class RecoverOperation {
     private final List<String> explained = new ArrayList<>();
 
     /**
-     * A story.
+     * Creates the operation.
      *
-     * @param types every kind of resource, those first on which others live
+     * @param types every resource type, with each listed before the types that depend on it
      */
     public RecoverOperation(OperationContext setting, Collection<ResourceType> types) {
         this.setting = setting;
@@ -51,10 +54,10 @@ public final class RecoverOperation {
     }
 
     /**
-     * Tells it.
+     * Runs the recovery.
      *
-     * @param salvaged what could still be read; empty where nothing could
-     * @param lineage the state's lineage where somebody knows it
+     * @param salvaged the part of the state that could still be read, if any
+     * @param lineage the state's lineage, if the user supplied it
      */
     public RecoveryResult tell(Optional<State> salvaged, Optional<String> lineage, Topology topology)
             throws InterruptedException {
@@ -72,7 +75,10 @@ public final class RecoverOperation {
         return new RecoveryResult(all, adopted, explained);
     }
 
-    /** A plan that finds no state creates an empty one, whose new lineage matches nothing that exists. */
+    /**
+     * Returns whether the state is only a placeholder for the lost one. A plan that finds no state creates an empty
+     * one, whose new lineage matches nothing that exists.
+     */
     private static boolean standsInForLost(State state, Optional<String> lineage, List<OwnedResource> listed) {
         if (lineage.isPresent()) {
             return state.resources().isEmpty() && !lineage.get().equals(state.lineage());
@@ -93,14 +99,15 @@ public final class RecoverOperation {
             return lineages.first();
         }
         String why = lineages.isEmpty()
-                ? "Nothing that can be listed bears this topology's marks, so the lineage of the lost state is not known."
-                : "Things of several states bear this topology's name; their lineages are: "
-                        + String.join(", ", lineages) + ".";
-        throw new UserError(why + " Nothing was changed. What skep made bears its lineage as the label "
-                + Ownership.LINEAGE_LABEL + "; with it, type: skep recover -lineage LINEAGE");
+                ? "The lineage of the lost state is unknown, because skep found no resources labeled with this topology's name."
+                : "Resources from several states are labeled with this topology's name. Their lineages are: " + String.join(", ", lineages) + ".";
+        throw new UserError(why + " Nothing was changed. Find the lineage in the " + Ownership.LINEAGE_LABEL + " label of a resource that skep created, then run: skep recover -lineage LINEAGE");
     }
 
-    /** A kind that cannot be listed now is told of, once everything that may help was looked at. */
+    /**
+     * Lists the labeled resources of every type. Failures are reported only on request, because the first pass may fail
+     * for lack of what the refresh finds later.
+     */
     private List<OwnedResource> listed(RefreshView sight, boolean tell) throws InterruptedException {
         List<OwnedResource> all = new ArrayList<>();
         for (ResourceType type : types) {
@@ -111,8 +118,7 @@ public final class RecoverOperation {
                     all.addAll(partly.found());
                 }
                 if (tell) {
-                    explained.add("Nobody can tell whether there is more of the kind " + type.kind() + ": "
-                            + failed.getMessage());
+                    explained.add("Cannot list all resources of type " + type.kind() + ", so there may be more: " + failed.getMessage());
                 }
             }
         }
@@ -124,8 +130,7 @@ public final class RecoverOperation {
         for (OwnedResource owned : listed) {
             if (!owned.owner().lineage().equals(state.lineage())) {
                 explained.add(
-                        owned.address() + " of the lineage " + owned.owner().lineage()
-                                + " is there and belongs to another state of this name; it is left alone.");
+                        owned.address() + " (lineage " + owned.owner().lineage() + ") belongs to another state with the same topology name and was not adopted.");
             } else if (more.recorded(owned.address()).isEmpty()) {
                 adopted.add(owned.address());
                 more = more.with(begun(owned.address(), owned.spec(), owned.outputs(), new TreeSet<>()));
@@ -135,7 +140,7 @@ public final class RecoverOperation {
     }
 
     private static Observed sight(Looked looked, Address address) {
-        return looked.seen().getOrDefault(address, new Observed.Unreachable("nobody looked"));
+        return looked.seen().getOrDefault(address, new Observed.Unreachable("it was not refreshed"));
     }
 
     private State adoptingSeen(Looked looked, Topology topology, State state, RefreshView sight) {
@@ -155,13 +160,13 @@ public final class RecoverOperation {
                 }
                 case Observed.Unreachable(String why) ->
                     explained.add(
-                            address + " cannot be looked at, so nobody can tell whether it is there: " + why + ".");
-                case Observed.Foreign(String why) -> explained.add(address + " is there and is not ours: " + why + ".");
+                            address + " is unreachable, so skep cannot determine whether it exists: " + why + ".");
+                case Observed.Foreign(String why) -> explained.add(address + " exists but is not managed by this state: " + why + ".");
                 case Observed.Absent _ ->
                     explained.add(address
                             + (adopted.contains(address)
-                                    ? " is not as the topology asks; the next apply makes it anew."
-                                    : " is not there; the next apply makes it."));
+                                    ? " does not match the topology. The next apply will recreate it."
+                                    : " does not exist. The next apply will create it."));
             }
         }
         return more;
@@ -170,11 +175,11 @@ public final class RecoverOperation {
     private void explain(Address address, Observed seen) {
         switch (seen) {
             case Observed.Present _ -> {}
-            case Observed.Absent _ -> explained.add(address + " is recorded and not there any more.");
+            case Observed.Absent _ -> explained.add(address + " is in the state but no longer exists.");
             case Observed.Unreachable(String why) ->
-                explained.add(address + " is recorded and cannot be looked at: " + why + ".");
+                explained.add(address + " is in the state but is unreachable: " + why + ".");
             case Observed.Foreign(String why) ->
-                explained.add(address + " is recorded, and what is there is not ours: " + why + ".");
+                explained.add(address + " is in the state, but the existing resource is not managed by this state: " + why + ".");
         }
     }
 
@@ -182,7 +187,7 @@ public final class RecoverOperation {
         return new ResourceState(address, spec, outputs, needs, ResourceStatus.MAKING, 0);
     }
 
-    /** Without what is not known before others are looked at again. */
+    /** Returns the spec without the attributes that stay unknown until other resources are refreshed. */
     private static Entries settled(Entries spec) {
         TreeMap<String, Value> known = new TreeMap<>(spec.entries());
         known.values().removeIf(OpaqueValues::hasLater);

@@ -5,11 +5,12 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 
 /**
- * What recovering came to; nothing of it is written yet.
+ * The result of a recovery. None of it has been written yet.
  *
- * @param state what is to be recorded
- * @param adopted what was found in the world and in no record, and is now in the state: the next apply sees to it that it is as asked
- * @param explained what cannot be known or is not as recorded, each a sentence for people
+ * @param state the state to store
+ * @param adopted the existing resources that were missing from the state and have been added; the next apply reconciles
+ *     them with the topology
+ * @param explained sentences for the user about what could not be determined or does not match the state
  */
 public record RecoveryResult(State state, List<Address> adopted, List<String> explained) {
     public RecoveryResult {

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Refuses a plan that was made for another state, another world or other secrets than there are now. */
+/** Rejects a plan if the state, the infrastructure or a secret has changed since the plan was created. */
 final class StalePlanCheck {
     private static final int NAMED = 5;
 
@@ -42,20 +42,19 @@ final class StalePlanCheck {
         this.digests = digests;
     }
 
-    /** Refuses it by the state alone, before anything is looked at. */
+    /** Checks the state's lineage and serial. Needs no refresh. */
     void against(State state) {
         if (!state.lineage().equals(plan.lineage())) {
-            throw new StalePlanException("The plan was made for another state than the one in this folder."
-                    + " Run plan in the folder it is for.");
+            throw new StalePlanException("The plan was created for a different state than the one in this directory." + " Run `skep plan` in the directory that you want to apply to.");
         } else if (state.serial() != plan.serial()) {
-            throw new StalePlanException("The plan is stale: it was made when the state was at serial " + plan.serial()
-                    + ", and it is at " + state.serial() + " now, so another apply has begun since. Run plan again.");
+            throw new StalePlanException("The plan is stale: it was created at state serial " + plan.serial() + ", but another apply has since advanced the serial to " + state.serial() + ". Run `skep plan` again.");
         }
     }
 
     /**
-     * Refuses it where something looks different now. What is to be made may have come nearer meanwhile (commands of a run that was
-     * killed go on by themselves, hosts boot): its steps look for themselves, so only a foreign thing in its place counts.
+     * Checks that every resource is observed as it was at plan time. A resource that the plan creates may have
+     * progressed since then, because hosts boot and the detached commands of a killed run keep running. Its steps check
+     * for that themselves, so only a foreign resource in its place makes the plan stale.
      */
     void against(State state, SortedMap<Address, Observed> seen) {
         Set<Address> made = plan.changes().stream()
@@ -77,13 +76,11 @@ final class StalePlanCheck {
         });
         if (!changed.isEmpty()) {
             String more = changed.size() > NAMED ? " and " + (changed.size() - NAMED) + " more" : "";
-            throw new StalePlanException("The plan is stale: since it was made, something changed "
-                    + String.join(", ", changed.subList(0, Math.min(NAMED, changed.size()))) + more
-                    + ". Nothing was done. Run plan again.");
+            throw new StalePlanException("The plan is stale: " + String.join(", ", changed.subList(0, Math.min(NAMED, changed.size()))) + more + " changed after it was created. Nothing was applied. Run `skep plan` again.");
         }
     }
 
-    /** Plans saved by earlier releases have fingerprints of absolute paths. */
+    /** Compares fingerprints. Plans saved by earlier releases have fingerprints of absolute paths, which also match. */
     private boolean matches(Address address, String fingerprint, Observed seen) {
         return fingerprint.equals(ObservedFingerprint.of(seen, digests))
                 || (address.kind().equals("host")
@@ -92,7 +89,7 @@ final class StalePlanCheck {
                                 ObservedFingerprint.of(new Observed.Present(values, paths.resolve(outputs)), digests)));
     }
 
-    /** Whether a plan that believed the record was right to. */
+    /** Returns whether a resource matches its stored state, as a plan created without a refresh assumed. */
     private boolean asRecorded(ResourceState recorded, Observed seen) {
         if (recorded.pending()) {
             return seen instanceof Observed.Present || seen instanceof Observed.Absent;
@@ -110,12 +107,11 @@ final class StalePlanCheck {
                         .isEmpty();
     }
 
-    /** Refuses it where a sensitive variable has another value than when it was made. */
+    /** Checks that every sensitive variable has the value that it had at plan time. */
     void against(DeferredValues resolution) {
         for (Resource resource : plan.wanted().values()) {
             if (!sameSecrets(resource.spec(), resolution)) {
-                throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address()
-                        + " is not the one it was made with. Run plan again.");
+                throw new StalePlanException("The plan is stale: a sensitive value of " + resource.address() + " changed after the plan was created. Run `skep plan` again.");
             }
         }
     }

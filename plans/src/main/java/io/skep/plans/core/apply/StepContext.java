@@ -23,11 +23,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** The world as one running step gets it. */
+/** The {@link ApplyContext} of one running step. It registers every secret that it reveals with the redactor. */
 record StepContext(RefreshView sight, Redactor redaction, String planId, Step step, Supplier<String> detached)
         implements ApplyContext {
 
-    /** Made only when it is asked for: few steps run anything detached. */
+    /** Computes the ID on demand, because few steps run detached commands. */
     @Override
     public String stepId() {
         return detached.get();

@@ -12,13 +12,14 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * The steps that may begin: everything before them is done and their target is free. Earlier in the plan goes first. Used by one thread at a time.
+ * Hands out the steps that are ready: their predecessors have completed and their target is free. Steps earlier in the
+ * plan go first. Not thread-safe.
  */
 final class StepQueue {
     private final List<PlannedStep> steps;
     private final Map<String, Integer> waitsFor = new HashMap<>();
     private final Map<String, List<Integer>> laterOnes = new HashMap<>();
-    /** Steps that may be first for their target; some no longer are, which is seen when they are taken. */
+    /** Indexes of steps that may be next for their target. Outdated entries are discarded when they are taken. */
     private final PriorityQueue<Integer> candidates = new PriorityQueue<>();
 
     private final Map<Address, PriorityQueue<Integer>> queues = new HashMap<>();
@@ -38,7 +39,7 @@ final class StepQueue {
         }
     }
 
-    /** The next step that may begin; it occupies its target until it is released. */
+    /** Returns the next ready step, which holds its target until it is released. */
     Optional<PlannedStep> take() {
         while (!candidates.isEmpty()) {
             int index = candidates.remove();
@@ -53,7 +54,7 @@ final class StepQueue {
         return Optional.empty();
     }
 
-    /** A step ended: its target is free for the next. */
+    /** Frees the target of a step that has ended, whether or not it succeeded. */
     void release(PlannedStep step) {
         Address target = step.step().target();
         occupied.remove(target);
@@ -63,7 +64,7 @@ final class StepQueue {
         }
     }
 
-    /** A step is done: what waited for it alone may begin. */
+    /** Marks a step as completed, which makes ready the steps that were waiting only for it. */
     void done(PlannedStep step) {
         for (int index : laterOnes.getOrDefault(step.id(), List.of())) {
             PlannedStep later = steps.get(index);

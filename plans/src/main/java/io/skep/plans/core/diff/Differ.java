@@ -17,9 +17,16 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Compares what is wanted of a resource with what was seen, attribute by attribute, in the order of their names. An attribute that is
- * neither wanted nor recorded is not looked after; one that was recorded and is no longer wanted differs as long as it is seen. An empty
- * list or map is the same as none. Blocks all of whose attributes make it anew make it anew by their number too. Later values always differ. Parts that are secret, on either side, are secrets in the result.
+ * Compares the desired spec of a resource with its observed state, attribute by attribute in name order.
+ *
+ * <ul>
+ * <li>An attribute that is neither desired nor stored is unmanaged and ignored.
+ * <li>An attribute that is stored but no longer desired differs as long as it is observed.
+ * <li>An empty list or map equals an absent one.
+ * <li>If every attribute of a repeated block forces replacement, so does a change in the number of blocks.
+ * <li>Unknown values always differ.
+ * <li>Parts that are secret on either side are secret in the result.
+ * </ul>
  */
 public final class Differ {
     private final ValueEquality same;
@@ -28,14 +35,17 @@ public final class Differ {
         this.same = new ValueEquality(digests);
     }
 
-    /** The differences of one resource. {@code recorded} is what skep asked for before, {@link Entries#NONE} where nothing. */
+    /**
+     * Returns the differences of one resource. {@code stored} is the previously applied spec, or {@link Entries#NONE}
+     * if there is none.
+     */
     public List<Difference> differences(Schema schema, Entries wanted, Entries recorded, Entries seen) {
         List<Difference> found = new ArrayList<>();
         attributes("", schema, new Sides(wanted, recorded, seen), false, found);
         return found;
     }
 
-    /** The three values of one place. */
+    /** The desired, stored and observed values at one path. */
     private record Sides(Value wanted, Value recorded, Value seen) {
         Sides at(String key) {
             return new Sides(
@@ -48,7 +58,7 @@ public final class Differ {
             return new Sides(item(wanted, index), item(recorded, index), item(seen, index));
         }
 
-        /** The keys that are or were ours. */
+        /** Returns the keys that skep manages now or managed before. */
         TreeSet<String> ourKeys() {
             TreeSet<String> keys = new TreeSet<>(entries(wanted).entries().keySet());
             keys.addAll(entries(recorded).entries().keySet());
@@ -131,7 +141,7 @@ public final class Differ {
         return new Difference(path, before, sides.wanted, replaces);
     }
 
-    /** Whether a value says nothing. */
+    /** Returns whether a value is null or an empty collection. */
     static boolean absent(Value value) {
         return switch (value) {
             case Nothing _ -> true;

@@ -11,12 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 
-/** How the world differs from the record, whatever the topology says: somebody else changed or removed something. */
+/**
+ * Finds changes made outside skep by comparing the observed state with the stored state. The topology plays no part.
+ */
 public final class Drift {
 
     private Drift() {}
 
-    /** An update from the recorded to the seen values, or a delete, for each resource that drifted. */
+    /**
+     * Returns a change for each selected resource that has drifted: an update from the stored to the observed values,
+     * or a delete.
+     */
     public static List<Change> of(PlanInputs situation, SortedSet<Address> selected) {
         List<Change> drift = new ArrayList<>();
         for (ResourceState recorded : situation.state().resources().values()) {
@@ -27,7 +32,7 @@ public final class Drift {
         return drift;
     }
 
-    /** What was wanted is what was before; what was seen came after. */
+    /** Reverses a difference, so that it leads from the stored value to the observed one. */
     private static Difference drifted(Difference putBack) {
         Value recorded = putBack.after();
         Value seen = putBack.before();
@@ -50,7 +55,7 @@ public final class Drift {
                         ? List.of()
                         : List.of(new Change.Update(address, spec, values, differences));
             }
-            case Observed.Absent _ -> List.of(new Change.Delete(address, spec, "it is gone"));
+            case Observed.Absent _ -> List.of(new Change.Delete(address, spec, "it no longer exists"));
             case Observed.Foreign _, Observed.Unreachable _ -> List.of();
         };
     }

@@ -7,15 +7,15 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.TreeSet;
 
-/** What {@code ignore_changes} does to what is wanted of a resource that is there: the ignored parts stay as they were seen. */
+/** Implements {@code ignore_changes}: the ignored parts of an existing resource keep their observed values. */
 public final class IgnoreChanges {
 
     private IgnoreChanges() {}
 
     /**
-     * The wanted spec with every ignored part as it is.
+     * Returns the desired spec with every ignored part set to its current value.
      *
-     * @param recorded what skep asked for before; taken where a secret is concerned, which a look does not tell
+     * @param recorded the previously applied spec; used for secrets, which a refresh does not return
      */
     public static Entries kept(Lifecycle lifecycle, Entries wanted, Entries recorded, Entries seen) {
         Entries kept = wanted;
@@ -25,18 +25,21 @@ public final class IgnoreChanges {
         return kept;
     }
 
-    /** Whether a difference is one that is ignored. */
+    /** Returns whether a difference is ignored. */
     public static boolean covers(Lifecycle lifecycle, Difference difference) {
         return lifecycle.ignoresAll()
                 || lifecycle.ignored().stream().anyMatch(path -> under(difference.path(), written(path)));
     }
 
-    /** Whether a path is another or leads into it. */
+    /** Returns whether {@code path} equals {@code outer} or is nested inside it. */
     public static boolean under(String path, String outer) {
         return path.equals(outer) || path.startsWith(outer + ".") || path.startsWith(outer + "[");
     }
 
-    /** A path as a difference writes it; of a key one cannot tell whether it is an attribute's, so both spellings are keys of the same. */
+    /**
+     * Formats a path as in a {@link Difference}. Its segments keep their {@code .name} or {@code ["key"]} spelling,
+     * although both select the same entry of a spec.
+     */
     private static String written(List<String> path) {
         return String.join("", path).substring(1);
     }
@@ -67,7 +70,7 @@ public final class IgnoreChanges {
         return nothing ? wanted : wanted.with(key, inner);
     }
 
-    /** {@code labels} of {@code .labels}, {@code size} of {@code ["size"]}. */
+    /** Returns the key of a path segment: {@code labels} for {@code .labels}, {@code size} for {@code ["size"]}. */
     private static String name(String step) {
         return step.startsWith(".") ? step.substring(1) : step.substring(2, step.length() - 2);
     }

@@ -6,16 +6,17 @@ import io.skep.plans.core.format.Sha256;
 import io.skep.plans.resource.Observed;
 import java.nio.charset.StandardCharsets;
 
-/** A short text that tells whether two looks saw the same. */
+/** Computes a hash that shows whether two refreshes observed the same state. */
 public final class ObservedFingerprint {
 
-    private static final String ABSENT = hash("absent"); // of each resource of a first plan
+    private static final String ABSENT = hash("absent"); // precomputed: every resource of a first plan is absent
 
     private ObservedFingerprint() {}
 
     /**
-     * SHA-256 as hex of what was seen, secrets by their digests. What is secret must have been covered before, lest the fingerprint give
-     * away a content one can guess. Why something is unreachable or foreign does not count.
+     * Returns the SHA-256 of an observed state in hexadecimal, with secrets represented by their digests. The caller
+     * must mask secrets first, or the fingerprint could reveal a guessable value. The reason why a resource is
+     * unreachable or foreign does not affect the result.
      */
     public static String of(Observed seen, SecretDigest digests) {
         return switch (seen) {

@@ -17,7 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What a plan is made from: what is wanted, what is recorded and what was seen. */
+/** The inputs of planning: the desired resources, the stored state, the observed state and the user's options. */
 public record PlanInputs(
         SortedMap<Address, Resource> wanted,
         State state,
@@ -46,7 +46,7 @@ public record PlanInputs(
         return recorded(address).map(ResourceState::spec).orElse(Entries.NONE);
     }
 
-    /** Where the old one is recorded while the new one is made before it is removed. */
+    /** Returns a free address under which to store the deposed instance during a create-before-destroy replacement. */
     public Address former(Address address) {
         int number = 1;
         while (state.resources().containsKey(address.former(number))) {
@@ -55,7 +55,7 @@ public record PlanInputs(
         return address.former(number);
     }
 
-    /** What was seen, with secrets covered. */
+    /** Returns the observed state of a resource, with secrets masked. */
     public Observed seen(Address address) {
         Observed found = seen.getOrDefault(address, new Observed.Absent());
         return found instanceof Observed.Present
@@ -63,12 +63,15 @@ public record PlanInputs(
                 : found;
     }
 
-    /** The same while the wanted spec is known better than {@link #wanted} tells. */
+    /**
+     * Returns the observed state with secrets masked according to {@code spec}, a more fully resolved version of the
+     * desired spec.
+     */
     public Observed seen(Address address, Entries spec) {
         return covered(seen.getOrDefault(address, new Observed.Absent()), address, spec);
     }
 
-    /** The same with wanted specs that are known better. */
+    /** Returns a copy in which the given, more fully resolved specs replace the desired ones. */
     public PlanInputs wanting(Map<Address, Entries> specs) {
         TreeMap<Address, Resource> resolved = new TreeMap<>(wanted);
         resolved.replaceAll((address, resource) -> resource.with(specs.getOrDefault(address, resource.spec())));
@@ -81,7 +84,7 @@ public record PlanInputs(
                 : found;
     }
 
-    /** The newest outputs of a resource that is there. */
+    /** Returns the latest outputs of an existing resource. */
     public Entries outputs(Address address) {
         Entries recorded = recorded(address).map(ResourceState::outputs).orElse(Entries.NONE);
         return seen.get(address) instanceof Observed.Present(var _, Entries outputs)
@@ -103,7 +106,10 @@ public record PlanInputs(
         return needs;
     }
 
-    /** What its type calls something that is to be taken up; empty where it is recorded already or nobody asks for that. */
+    /**
+     * Returns the ID under which a resource is to be imported. Empty if it is already in the state or no import is
+     * requested.
+     */
     public Optional<String> imported(Address address) {
         return options.destroy() || recorded(address).isPresent()
                 ? Optional.empty()

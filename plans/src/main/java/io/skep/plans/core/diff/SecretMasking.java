@@ -9,16 +9,18 @@ import java.util.Collection;
 import java.util.TreeMap;
 
 /**
- * Makes secrets of what was seen where a secret is asked for or recorded: a host tells the content in clear, and neither a plan nor a
- * person may get it.
+ * Marks observed values as secret wherever the desired or stored value is secret. A host returns such values in
+ * plaintext, and they must reach neither a plan nor the user.
  */
 public final class SecretMasking {
-    /** Such a secret was seen, not computed: there is nothing to compute it from. */
+    /** The source of a secret that was observed rather than computed. It has no expression to evaluate. */
     private static final Value.Source SEEN = new Value.Source("", Entries.NONE);
 
     private SecretMasking() {}
 
-    /** What was seen, with every part that is a secret in {@code wanted} or {@code recorded} turned into one. */
+    /**
+     * Returns the observed values with every part that is secret in {@code desired} or {@code stored} marked as secret.
+     */
     public static Entries over(Entries seen, Entries wanted, Entries recorded) {
         if (!holdsSecret(wanted) && !holdsSecret(recorded)) {
             return seen;
@@ -28,7 +30,9 @@ public final class SecretMasking {
         return new Entries(covered);
     }
 
-    /** The same for one value. A list that holds a secret is covered as a whole, for its elements may have moved. */
+    /**
+     * Masks a single value. A list that contains a secret is masked as a whole, because its elements may have moved.
+     */
     static Value over(Value seen, Value wanted, Value recorded) {
         if (Differ.absent(seen)) {
             return seen;
@@ -38,7 +42,7 @@ public final class SecretMasking {
         return holdsSecret(wanted) || holdsSecret(recorded) ? covered(seen) : seen;
     }
 
-    /** Whether a value is or holds a secret. */
+    /** Returns whether a value is or contains a secret. */
     static boolean holdsSecret(Value value) {
         return switch (value) {
             case Secret _, Masked _ -> true;

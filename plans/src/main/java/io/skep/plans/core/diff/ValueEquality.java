@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Whether a wanted and a seen value are the same: secrets by what they hold, or by digest where that is unknown. */
+/**
+ * Decides whether a desired and an observed value are equal. Secrets are compared by content, or by digest if the
+ * content is unavailable.
+ */
 final class ValueEquality {
     private static final Type SET = new Type.ListOf(new Type.Text(), false);
 

@@ -1,4 +1,4 @@
-/** Compares desired, stored and observed values. Pure. */
+/** Compares desired, stored and observed values. Nothing here has side effects. */
 @NullMarked
 package io.skep.plans.core.diff;
 

@@ -4,15 +4,15 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
-/** What a plan does with one resource. The closed language of change; each has one sign shown to people. */
+/** The action that a plan takes on one resource. Each kind of change has its own symbol in plan output. */
 public sealed interface Change {
 
     Address address();
 
-    /** The sign a person sees: {@code + ~ - -/+ +/- .} or a blank. */
+    /** Returns the symbol shown in plan output: one of {@code + ~ - -/+ +/- .} or a space. */
     String sign();
 
-    /** Nothing to do. */
+    /** Leaves the resource unchanged. */
     record NoOp(Address address) implements Change {
         @Override
         public String sign() {
@@ -20,7 +20,10 @@ public sealed interface Change {
         }
     }
 
-    /** It is made. {@code resumed} when it exists already: an interrupted run left it, or it predates skep. */
+    /**
+     * Creates the resource. {@code resumed} is true if it already exists, because an interrupted run left it or it
+     * predates skep.
+     */
     record Create(Address address, Entries after, boolean resumed) implements Change {
         @Override
         public String sign() {
@@ -28,7 +31,7 @@ public sealed interface Change {
         }
     }
 
-    /** It is changed where it stands. {@code before} is what was seen. */
+    /** Updates the resource in place. {@code before} holds the observed values. */
     record Update(Address address, Entries before, Entries after, List<Difference> differences) implements Change {
         public Update {
             differences = List.copyOf(differences);
@@ -40,22 +43,22 @@ public sealed interface Change {
         }
     }
 
-    /** Why something is made anew. */
+    /** The reason for a replacement. */
     enum Cause {
-        /** Some of the differences cannot be made in place. */
+        /** Some of the differences cannot be applied in place. */
         DIFFERENCES,
-        /** Something it needs is made anew. */
+        /** A dependency is being replaced. */
         NEEDS,
-        /** The user asks for it. */
+        /** The user requested the replacement. */
         REQUESTED,
-        /** Something it names in {@code replace_triggered_by} changes. */
+        /** Something listed in {@code replace_triggered_by} changes. */
         TRIGGERED
     }
 
     /**
-     * It is made anew, because of the differences that cannot be changed in place or for another cause.
+     * Destroys and recreates the resource.
      *
-     * @param createFirst whether the new one is made before the old one is removed
+     * @param createFirst whether the new instance is created before the old one is destroyed
      */
     record Replace(
             Address address,
@@ -69,7 +72,7 @@ public sealed interface Change {
             differences = List.copyOf(differences);
         }
 
-        /** Removed first, because of its differences. */
+        /** Creates a destroy-then-create replacement that is forced by the differences. */
         public Replace(Address address, Entries before, Entries after, List<Difference> differences) {
             this(address, before, after, differences, false, Cause.DIFFERENCES);
         }
@@ -80,16 +83,16 @@ public sealed interface Change {
         }
     }
 
-    /** It is removed. {@code reason} says why, for people. */
+    /** Destroys the resource. {@code reason} explains why to the user. */
     record Delete(Address address, Entries before, String reason) implements Change {
-        private static final String SUPERSEDED = "another was made for it";
+        /** Saved plans identify the deletion of a deposed instance by this exact text, so it must not change. */ private static final String SUPERSEDED = "another was made for it";
 
-        /** Of one that was set aside for its successor. */
+        /** Creates the deletion of a deposed instance. */
         public static Delete ofFormer(Address address, Entries before) {
             return new Delete(address, before, SUPERSEDED);
         }
 
-        /** Whether it is of one that was set aside for its successor, which need not have come. */
+        /** Returns whether this deletes a deposed instance. Its replacement may never have been created. */
         public boolean isOfFormer() {
             return reason.equals(SUPERSEDED);
         }
@@ -100,7 +103,10 @@ public sealed interface Change {
         }
     }
 
-    /** It is no longer looked after; nothing is done to it. {@code reason} says why: it is gone already, or given up. */
+    /**
+     * Removes the resource from the state without touching it. {@code reason} explains why, for example that it no
+     * longer exists or is unreachable.
+     */
     record Forget(Address address, String reason) implements Change {
         @Override
         public String sign() {

@@ -6,23 +6,23 @@ import io.skep.plans.text.value.Value.Bool;
 import io.skep.plans.text.value.Value.Text;
 
 /**
- * Something that must hold: of a {@code precondition}, a {@code postcondition} or an {@code assert}.
+ * The condition of a {@code precondition}, {@code postcondition} or {@code assert} block.
  *
- * @param holds a Bool, or what is not known yet
- * @param message what to say when it does not hold
- * @param place where it is written
+ * @param holds a boolean, or a value that is not known yet
+ * @param message the error message to show if the condition is false
+ * @param place the source location of the block
  */
 public record Condition(Value holds, Value message, String place) {
 
-    /** What is known of a condition. */
+    /** The result of evaluating a condition. */
     public enum Verdict {
         HOLDS,
         FAILS,
-        /** It waits for something that this plan makes. */
+        /** The condition depends on a value that is known only after apply. */
         UNKNOWN
     }
 
-    /** What is known of it. */
+    /** Evaluates the condition as far as its value is known. */
     public Verdict verdict() {
         return switch (OpaqueValues.revealed(holds)) {
             case Bool(boolean truth) -> truth ? Verdict.HOLDS : Verdict.FAILS;
@@ -40,11 +40,11 @@ public record Condition(Value holds, Value message, String place) {
         };
     }
 
-    /** The message as text. */
+    /** Returns the error message, or a placeholder if it is sensitive or unknown. */
     public String text() {
         if (OpaqueValues.hasSecret(message)) {
-            return "Its error message is sensitive and not shown.";
+            return "The error message is not shown because it contains a sensitive value.";
         }
-        return message instanceof Text(String text) ? text : "Its error message is not known yet.";
+        return message instanceof Text(String text) ? text : "The error message is not known until after apply.";
     }
 }

@@ -4,17 +4,20 @@ import io.skep.plans.apply.RegistryCredentials;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
-/** The logins that this machine keeps. Wired by the composition root; asked while planning and by steps; safe for any thread. */
+/**
+ * Provides the registry credentials stored on this machine. Wired by the composition root, and used both during
+ * planning and by steps. Thread-safe.
+ */
 @FunctionalInterface
 public interface CredentialStore {
 
-    /** None at all. */
+    /** A store without credentials. */
     CredentialStore NONE = _ -> Optional.empty();
 
     /**
-     * The login for a server; empty where none is kept.
+     * Returns the credentials for a registry, if any are stored.
      *
-     * @throws RemoteException where what keeps it cannot be read; never with a part of a login in its text
+     * @throws RemoteException if the store cannot be read; the message never contains any part of the credentials
      */
     Optional<RegistryCredentials> login(String server) throws RemoteException, InterruptedException;
 }

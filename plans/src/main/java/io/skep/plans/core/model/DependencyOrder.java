@@ -15,16 +15,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * Resources in an order in which each comes after everything it needs. What is needed but not among them does not count.
+ * A topological order of resources: each comes after all its dependencies. Dependencies outside the given set are
+ * ignored.
  *
- * @param order every resource once; the same for the same needs
- * @param circle the first circle found, {@code a, b, a}; the order breaks it at its last need
+ * @param order every resource exactly once; deterministic for the same dependencies
+ * @param circle the first cycle found, such as {@code a, b, a}; the order ignores the cycle's last edge
  */
 public record DependencyOrder(List<Address> order, Optional<List<Address>> circle) {
 
     private record Frame(Address address, Iterator<Address> left) {}
 
-    /** Orders resources by their needs. Needs no deep stack for a long chain. */
+    /** Sorts resources by their dependencies. Iterative, so a long chain cannot overflow the stack. */
     public static DependencyOrder order(SortedMap<Address, SortedSet<Address>> needs) {
         Map<Address, SortedSet<Address>> unvisited = new HashMap<>(needs);
         Set<Address> underWay = new HashSet<>();

@@ -7,10 +7,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * A step that removes the old one while the new one has its address already. What it is about it knows from its own components, not from
- * what is known of the address.
+ * Wraps a step that destroys a deposed instance, whose original address now belongs to its replacement. The wrapped
+ * step must identify the instance by its own components, not by what is known about that address.
  *
- * @param address under which the old one is recorded
+ * @param address the address under which the deposed instance is stored
  */
 public record DeposedStep(Address address, Step step) implements Step {
 
@@ -21,7 +21,7 @@ public record DeposedStep(Address address, Step step) implements Step {
 
     @Override
     public String title() {
-        return step.title() + " (the former one)";
+        return step.title() + " (deposed)";
     }
 
     @Override

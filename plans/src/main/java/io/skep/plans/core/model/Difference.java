@@ -3,11 +3,11 @@ package io.skep.plans.core.model;
 import io.skep.plans.text.value.Value;
 
 /**
- * One attribute that differs.
+ * A difference in one attribute.
  *
- * @param path {@code update.delay}, {@code labels["size"]}
- * @param before {@link Value#NOTHING} where it was absent
- * @param after {@link Value#NOTHING} where it will be absent
- * @param replaces whether it can only be changed by making the resource anew
+ * @param path the attribute's path, such as {@code update.delay} or {@code labels["size"]}
+ * @param before the old value, or {@link Value#NOTHING} if it was absent
+ * @param after the new value, or {@link Value#NOTHING} if it will be absent
+ * @param replaces whether the change forces replacement of the resource
  */
 public record Difference(String path, Value before, Value after, boolean replaces) {}

@@ -6,16 +6,17 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * How the changes of one resource are to be made: its {@code lifecycle} block.
+ * The {@code lifecycle} block of a resource, which controls how changes to it are planned.
  *
- * @param preventDestroy whether a plan that removes it is refused: a Bool, or what is not known yet
- * @param ignoresAll whether it is left as it is, once made
- * @param ignored attributes that are left as they are once it is made, each as the names and keys that lead to it
- * @param createFirst whether the new one is made before the old one is removed, where it must be made anew
- * @param triggers what makes it anew when it changes
- * @param preconditions what must hold before anything is done to it
- * @param postconditions what must hold once it has reached what was planned
- * @param place where the block is written
+ * @param preventDestroy whether a plan that destroys the resource is rejected: a boolean, or a value that is not known
+ *     yet
+ * @param ignoresAll whether all changes are ignored once the resource exists
+ * @param ignored the attributes whose changes are ignored once the resource exists, each as a list of path segments
+ * @param createFirst whether a replacement creates the new instance before it destroys the old one
+ * @param triggers the resources and attributes whose changes force replacement
+ * @param preconditions conditions that must hold before the resource is changed
+ * @param postconditions conditions that must hold after the resource is changed
+ * @param place the source location of the block
  */
 public record Lifecycle(
         Value preventDestroy,
@@ -27,14 +28,14 @@ public record Lifecycle(
         List<Condition> postconditions,
         String place) {
 
-    /** What a resource without such a block has. */
+    /** The defaults for a resource without a {@code lifecycle} block. */
     public static final Lifecycle NONE =
             new Lifecycle(Values.bool(false), false, List.of(), false, List.of(), List.of(), List.of(), "");
 
     /**
-     * Another resource, or an attribute of it.
+     * An entry of {@code replace_triggered_by}: another resource or one of its attributes.
      *
-     * @param path as a {@link Difference} writes it; empty for the whole resource
+     * @param path the attribute's path as in a {@link Difference}; empty for the whole resource
      */
     public record Trigger(Address address, String path) {}
 
@@ -45,12 +46,15 @@ public record Lifecycle(
         postconditions = List.copyOf(postconditions);
     }
 
-    /** The same for a part of the block that is a resource of its own: only what is ignored there counts. */
+    /**
+     * Returns a copy with other ignored attributes. Used for a nested part of a block that is a resource of its own, to
+     * which only the paths inside that part apply.
+     */
     public Lifecycle ignoring(boolean all, List<List<String>> paths) {
         return new Lifecycle(preventDestroy, all, paths, createFirst, triggers, preconditions, postconditions, place);
     }
 
-    /** Only what it ignores. */
+    /** Returns a lifecycle that ignores the given attributes and has no other settings. */
     public Lifecycle ignoringOnly(boolean all, List<List<String>> paths) {
         return new Lifecycle(Values.bool(false), all, paths, false, List.of(), List.of(), List.of(), place);
     }

@@ -4,14 +4,15 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.util.List;
 
 /**
- * A promise about order. Run by the planner in the list's order, after the edges that follow from needs; pure.
- * It only adds "after" edges; it may refuse the plan.
+ * Enforces one guarantee about the order of steps, such as keeping the quorum. The planner applies the rules in list
+ * order, after it has added the edges that follow from dependencies. A rule may only add edges or reject the plan, and
+ * must have no other side effects.
  */
 public interface OrderRule {
 
-    /** The promise as a name: {@code KeepQuorum}. */
+    /** Returns the name of the guarantee, such as {@code KeepQuorum}. */
     String name();
 
-    /** Adds edges and returns what must stop the plan (errors) or be said about it (warnings). */
+    /** Adds edges to the graph. Returns errors, which reject the plan, and warnings. */
     List<Diagnostic> order(StepGraph graph, PlanContext planned);
 }

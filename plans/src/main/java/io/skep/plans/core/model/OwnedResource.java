@@ -5,10 +5,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Something in the world that bears skep's marks, found without any record of it.
+ * An existing resource that was found by skep's ownership labels, without using the state.
  *
- * @param address the address in its marks
- * @param owner the topology and lineage in its marks
- * @param spec what it was made with, as far as that can be seen
+ * @param address the address in its labels
+ * @param owner the topology name and lineage in its labels
+ * @param spec the spec with which it was created, as far as that can be observed
  */
 public record OwnedResource(Address address, Ownership owner, Entries spec, Entries outputs) {}

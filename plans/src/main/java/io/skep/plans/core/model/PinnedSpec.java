@@ -5,14 +5,14 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
 /**
- * What is wanted, as exactly as a look at the world can say it.
+ * Desired attributes that a refresh has resolved to exact values, such as an image tag to a digest.
  *
- * @param exactly attributes to be wanted in place of those that are written
- * @param said what is to be told of it where it is planned; an error stops the plan
+ * @param exactly the attributes that override the configured ones
+ * @param said diagnostics to report if the resource is part of the plan; an error rejects the plan
  */
 public record PinnedSpec(Entries exactly, List<Diagnostic> said) {
 
-    /** Everything stays as it is written. */
+    /** Leaves every attribute as configured. */
     public static final PinnedSpec NOTHING = new PinnedSpec(Entries.NONE, List.of());
 
     public PinnedSpec {

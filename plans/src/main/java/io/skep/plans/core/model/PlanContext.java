@@ -6,32 +6,32 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** The rest of the plan, as a resource type sees it while it names its steps. */
+/** Gives resource types and order rules a read-only view of the whole plan while they plan their steps. */
 public interface PlanContext {
 
-    /** Addresses of a kind that will exist when the plan is carried out. */
+    /** Returns the addresses of a kind that will exist after the plan is applied. */
     SortedSet<Address> wanted(String kind);
 
-    /** The wanted spec of a resource. */
+    /** Returns the desired spec of a resource. */
     Optional<Entries> spec(Address address);
 
-    /** Where a resource is written; empty for what has no line of its own. */
+    /** Returns the source location of a resource; empty if it has no block of its own. */
     default Optional<String> place(Address address) {
         return Optional.empty();
     }
 
-    /** A resource for people, with its place where it has one: {@code service.web (main.hcl:7:1)}. */
+    /** Formats a resource for a message, with its location if it has one: {@code service.web (main.hcl:7:1)}. */
     default String told(Address address) {
         return address + place(address).map(place -> " (" + place + ")").orElse("");
     }
 
-    /** What was seen of a resource; {@link Observed.Absent} where nothing was looked at. */
+    /** Returns the observed state of a resource, or {@link Observed.Absent} if it was not refreshed. */
     Observed seen(Address address);
 
-    /** The change planned for a resource; a no-op where there is none. */
+    /** Returns the change planned for a resource, or a no-op if there is none. */
     Change change(Address address);
 
-    /** Whether making or changing a resource was begun by an earlier apply and not seen to end. */
+    /** Returns whether an earlier apply started to create or change the resource and is not known to have finished. */
     default boolean begun(Address address) {
         return false;
     }

@@ -3,33 +3,36 @@ package io.skep.plans.core.model;
 import java.util.List;
 
 /**
- * What a user may ask of a plan. Where addresses are named, {@code kind.name} stands for all its instances and {@code *} for any text.
+ * The user's options for a plan. In an address pattern, {@code kind.name} matches all instances of the block and {@code
+ * *} matches any text.
  *
- * @param targets only these are planned, with what they need; empty: everything
- * @param excludes these are left out, with all that needs them; never together with targets
- * @param replaces these are made anew where they are there
- * @param giveUp whether what is to be removed and cannot be reached is forgotten and left behind, instead of failing to be removed
- * @param looks whether to look at what is recorded before planning; else the record is believed, and apply refuses the plan where it was wrong
+ * @param targets limits the plan to these resources and their dependencies; empty for no limit
+ * @param excludes omits these resources and their dependents; cannot be combined with targets
+ * @param replaces forces replacement of these resources if they exist
+ * @param giveUp whether an unreachable resource that is due to be destroyed is removed from the state and left behind,
+ *     instead of failing the apply
+ * @param looks whether to refresh before planning; if not, the plan trusts the state, and apply rejects it if the state
+ *     was wrong
  */
 public record PlanOptions(
         List<String> targets, List<String> excludes, List<String> replaces, Mode mode, boolean giveUp, boolean looks) {
 
-    /** What kind of plan is asked for. */
+    /** The planning mode. */
     public enum Mode {
-        /** What the topology says. */
+        /** Reconciles the infrastructure with the topology. */
         USUAL,
-        /** Everything taken down. */
+        /** Destroys all resources. */
         DESTROY,
-        /** Nothing is changed; what was seen is recorded. */
+        /** Only updates the state to match what was observed. */
         REFRESH_ONLY,
-        /** Nothing is changed; what the topology imports is recorded. */
+        /** Only adds the topology's imports to the state. */
         IMPORT_ONLY
     }
 
-    /** Everything, as the topology says. */
+    /** The options of a normal plan of all resources. */
     public static final PlanOptions USUAL = of(Mode.USUAL);
 
-    /** Everything taken down. */
+    /** The options of a plan that destroys all resources. */
     public static final PlanOptions DESTROY = of(Mode.DESTROY);
 
     public PlanOptions {
@@ -38,27 +41,27 @@ public record PlanOptions(
         replaces = List.copyOf(replaces);
     }
 
-    /** A plan of only these targets. */
+    /** Creates the options of a plan that is limited to the given targets. */
     public PlanOptions(List<String> targets, boolean destroy, boolean giveUp) {
         this(targets, List.of(), List.of(), destroy ? Mode.DESTROY : Mode.USUAL, giveUp, true);
     }
 
-    /** Everything, in this mode. */
+    /** Returns the options of a plan of all resources in the given mode. */
     public static PlanOptions of(Mode mode) {
         return new PlanOptions(List.of(), List.of(), List.of(), mode, false, true);
     }
 
-    /** Whether some resources may be left out. */
+    /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
     boolean narrowed() {
         return !targets.isEmpty() || !excludes.isEmpty();
     }
 
-    /** Whether everything is to be taken down. */
+    /** Returns whether this is a destroy plan. */
     public boolean destroy() {
         return mode == Mode.DESTROY;
     }
 
-    /** Whether nothing is to be changed, and only the record is brought up to what was seen. */
+    /** Returns whether the plan only updates the state and changes no infrastructure. */
     public boolean recordsOnly() {
         return mode == Mode.REFRESH_ONLY || mode == Mode.IMPORT_ONLY;
     }

@@ -5,13 +5,13 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
 /**
- * What one is to look at: what is wanted of it, and what is recorded or was begun. At least one of them is there.
+ * A resource to read, with its desired spec and its stored spec. At least one of the two is present.
  *
- * @param outputs recorded outputs; none where nothing is recorded
+ * @param outputs the stored outputs; empty if the resource is not in the state
  */
 public record RefreshTarget(Address address, Optional<Entries> wanted, Optional<Entries> recorded, Entries outputs) {
 
-    /** The spec that names what to look for: the recorded one, else the wanted. */
+    /** Returns the spec that identifies the object to read: the stored one if present, otherwise the desired one. */
     public Entries spec() {
         return recorded.or(() -> wanted).orElse(Entries.NONE);
     }

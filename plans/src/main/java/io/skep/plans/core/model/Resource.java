@@ -7,12 +7,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One thing the topology asks for.
+ * A resource that the topology declares.
  *
- * @param spec what the user wants, with defaults filled in; never changed by skep. An attribute that is absent is not
- *     looked after.
- * @param needs what must exist before this and be gone only after it
- * @param place where it is written, {@code main.hcl:12:1}; empty for what has no line of its own
+ * @param spec the desired attributes with defaults filled in; skep never changes them, and does not manage absent ones
+ * @param needs the resources that must be created before this one and destroyed after it
+ * @param place the source location, such as {@code main.hcl:12:1}; empty if the resource has no block of its own
  */
 public record Resource(Address address, Entries spec, SortedSet<Address> needs, String place) {
     public Resource {
@@ -21,7 +20,7 @@ public record Resource(Address address, Entries spec, SortedSet<Address> needs, 
                 : Collections.unmodifiableSortedSet(new TreeSet<>(needs));
     }
 
-    /** The same with another spec. */
+    /** Returns a copy with another spec. */
     public Resource with(Entries other) {
         return other.equals(spec) ? this : new Resource(address, other, needs, place);
     }

@@ -7,15 +7,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What the state knows of one resource.
+ * The stored state of one resource.
  *
- * @param spec what was asked for when it was last settled. While it is made or changed, what is being asked for laid over that, so that
- *     nothing skep once set is forgotten before it is gone.
- * @param outputs facts learned about it
- * @param needs what it needed then, so that it can be removed in the right order when the topology no longer names it
- * @param progress how far the last act on it came
- * @param since serial of the apply that began the act under way and was cut short by no failure of its own; 0 where there is none. A
- *     resumed act finds its detached commands again by it.
+ * @param spec the last spec that was fully applied. During a create or update, the new spec is laid over it, so that
+ *     skep remembers every attribute that it has set until the attribute is removed.
+ * @param outputs the values learned about the resource, such as IDs and addresses
+ * @param needs its dependencies at that time, which order its destruction once it is no longer in the topology
+ * @param progress the status of the last change to it
+ * @param since the serial of the apply that started the pending change, or 0 if there is none or one of its own steps
+ *     failed. A resumed step uses it to find its detached commands.
  */
 public record ResourceState(
         Address address, Entries spec, Entries outputs, SortedSet<Address> needs, ResourceStatus progress, long since) {
@@ -23,32 +23,37 @@ public record ResourceState(
         needs = Collections.unmodifiableSortedSet(new TreeSet<>(needs));
     }
 
-    /** A resource that has reached what was planned. */
+    /** Creates the state of a resource whose change is complete. */
     public static ResourceState settled(Address address, Entries spec, Entries outputs, SortedSet<Address> needs) {
         return new ResourceState(address, spec, outputs, needs, ResourceStatus.SETTLED, 0);
     }
 
-    /** Whether an act on it was begun and the whole change is not done: the next plan looks before it believes. */
+    /**
+     * Returns whether a change was started but not completed, in which case the next plan cannot trust the stored
+     * values.
+     */
     public boolean pending() {
         return progress != ResourceStatus.SETTLED;
     }
 
-    /** The same with more outputs; those that are nothing now are forgotten. */
+    /** Returns a copy with the given outputs merged in. A null value removes an output. */
     public ResourceState learned(Entries more) {
         return new ResourceState(address, spec, outputs.learned(more), needs, progress, since);
     }
 
-    /** The same after a step of it failed: when it is tried again, it is tried anew. */
+    /**
+     * Returns the state after one of the resource's steps has failed, so that a retry starts over instead of resuming.
+     */
     public ResourceState failed() {
         return new ResourceState(address, spec, outputs, needs, progress, 0);
     }
 
-    /** The same under another address. */
+    /** Returns a copy with another address. */
     public ResourceState at(Address other) {
         return new ResourceState(other, spec, outputs, needs, progress, since);
     }
 
-    /** The same where something it needs has another address. */
+    /** Returns a copy in which a dependency has moved to another address. */
     public ResourceState needing(Address from, Address to) {
         TreeSet<Address> changed = new TreeSet<>(needs);
         changed.remove(from);

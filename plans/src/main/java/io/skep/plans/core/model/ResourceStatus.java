@@ -1,13 +1,13 @@
 package io.skep.plans.core.model;
 
-/** How far the last act on a resource came. */
+/** The status of the last change to a resource. States and plans store the constants by name. */
 public enum ResourceStatus {
-    /** It has reached what was recorded. */
+    /** The change is complete, and the resource matched its stored spec. */
     SETTLED,
-    /** It was being made. */
+    /** A create was started but has not completed. */
     MAKING,
-    /** It was being changed where it stands. */
+    /** An in-place update was started but has not completed. */
     CHANGING,
-    /** It was being removed. */
+    /** A destroy was started but has not completed. */
     REMOVING
 }

@@ -12,122 +12,151 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Everything skep knows of one kind of resource. One folder of a room, one line in that room's list.
- * Implementations hold no state and are used by several threads.
+ * Implements one kind of resource: its schema, how to read it, and the steps that create, update and destroy it. Each
+ * type has its own package in a module and one entry in that module's list of types.
+ *
+ * <p>Implementations must be stateless, because several threads call them at once.
  */
 public interface ResourceType {
 
-    /** The kind in addresses: {@code host}, {@code engine}, {@code service}. */
+    /** Returns the kind as it appears in addresses, such as {@code host}, {@code engine} or {@code service}. */
     String kind();
 
-    /** How the attributes of its spec compare. */
+    /** Returns the schema that determines how the attributes of a spec are compared. */
     Schema schema();
 
-    /** The outputs a resource of this kind will have; others may refer to them before it exists. */
+    /**
+     * Returns the names of the outputs that a resource of this kind will have. Other resources may refer to them before
+     * it exists.
+     */
     List<String> outputs();
 
     /**
-     * Looks at one resource, never changing anything. Called while planning, after everything it needs was looked at
-     * ({@link ReadContext#seen}), by any thread. Failing to reach something is {@link Observed.Unreachable}, not an exception.
+     * Reads the current state of one resource without changing anything. Called during a refresh, on any thread, after
+     * the resource's dependencies have been read (see {@link ReadContext#seen}). If something cannot be reached,
+     * returns {@link Observed.Unreachable} instead of throwing.
      */
     Observed look(ReadContext window, RefreshTarget target) throws InterruptedException;
 
     /**
-     * What is wanted, as exactly as the world can say it now: the very image a name stands for. Called while planning, after {@link #look}
-     * and never by apply, which carries out what the plan says; never changes anything. Where it cannot be found out, it stays as written.
+     * Resolves desired attributes to the exact values that they currently stand for, such as an image tag to a digest.
+     * An attribute that cannot be resolved stays as configured. Called during planning, after {@link #look}, and never
+     * by apply, which uses the values in the plan. Must not change anything.
      *
-     * @param wanted with every value that is known already
-     * @param target what was looked at
+     * @param wanted the resource, with every value that is already known resolved
+     * @param target the target that was read
      */
     default PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
         return PinnedSpec.NOTHING;
     }
 
     /**
-     * Everything of this kind that bears the marks of a topology of the window's name, of any lineage, be it recorded or not; changes
-     * nothing. Called by {@code recover} only, once before anything is known and once after everything wanted was looked at. None where the
-     * kind cannot be listed: what is wanted is found by {@link #look} all the same.
+     * Lists every resource of this kind that is labeled with the context's topology name, whatever its lineage and
+     * whether or not it is in the state. Must not change anything. Only {@code skep recover} calls this: once before
+     * anything is known, and once after the desired resources have been read. A kind that cannot be listed returns an
+     * empty list; {@link #look} still finds its desired resources.
      *
-     * @throws PartialListException where some of the places that may hold one could not be asked
+     * @throws PartialListException if some of the locations that may hold a resource could not be queried
      */
     default List<OwnedResource> ours(ReadContext window) throws RemoteException, InterruptedException {
         return List.of();
     }
 
     /**
-     * The acts that carry out a change, in order; pure. A {@link Change.Replace} is given as its delete, then its
-     * create. The resource counts as changed when the last act is done; an empty list means that recording is all.
+     * Returns the steps that apply a change, in order. A {@link Change.Replace} is passed as a delete followed by a
+     * create. The change is complete when its last step completes; an empty list means that only the state is updated.
+     * Has no side effects.
      */
     List<Step> steps(Change change, PlanContext planned);
 
     /**
-     * What is to be done over because something it needs is changed by the same plan, though nothing differs yet: an engine whose image
-     * archive is built anew. Asked for each need of a resource that is there; pure.
+     * Returns the differences that a planned change to a dependency will cause, although nothing differs yet. For
+     * example, an engine must load an image archive again when the archive is rebuilt. Called for each dependency of an
+     * existing resource. Has no side effects.
      *
-     * @param wanted the spec of the resource
-     * @param need the change of what it needs
+     * @param wanted the desired spec of the resource
+     * @param need the change to the dependency
      */
     default List<Difference> following(Entries wanted, Change need) {
         return List.of();
     }
 
     /**
-     * The acts that come before something that a resource needs is changed, because it stands on it while that is done: a node of a
-     * swarm gives its tasks away before its engine is changed. They are the first acts of the resource's own
-     * update, or of its making where that was broken off and it is there: then the planned change is a creation. None by default. Pure.
+     * Returns the steps that must run before a dependency is changed, because the resource relies on it in the
+     * meantime. For example, a swarm node is drained before its engine is changed. They become the first steps of the
+     * resource's own update. If the resource exists but its creation was interrupted, the planned change is a create
+     * and they become the first steps of that. Returns none by default. Has no side effects.
      *
-     * @param change of the resource itself
-     * @param need the change of what it needs
+     * @param change the change to the resource itself
+     * @param need the change to the dependency
      */
     default List<Step> before(Change.Update change, Change need, PlanContext planned) {
         return List.of();
     }
 
     /**
-     * Looks for something that skep did not make and is to look after from now on; never changes anything. What it answers must be what
-     * {@link #look} answers once the outputs are recorded. Something another state owns is {@link Observed.Foreign}. Empty where things
-     * of this kind cannot be taken up.
+     * Reads an existing object that skep did not create, in order to import it. Must not change anything. The result
+     * must equal what {@link #look} returns once the outputs are in the state. An object that another state owns is
+     * {@link Observed.Foreign}. Returns empty if this kind does not support import.
      *
-     * @param id what the user calls it: what it means is the type's affair
+     * @param id the import ID that the user gave; each type defines its meaning
      */
     default Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         return Optional.empty();
     }
 
     /**
-     * Why something cannot go on under another address without being touched, as a sentence; empty where it can. Pure.
+     * Returns a clause that explains why the resource cannot move to another address without being changed, or empty if
+     * it can. Has no side effects.
      *
-     * @param spec what is recorded of it
+     * @param spec the stored spec
      */
     default Optional<String> bound(Address from, Address to, Entries spec) {
         return Optional.empty();
     }
 
-    /** Why the new one cannot be made while the old one is still there, as a sentence; empty where both can be at once. Pure. */
+    /**
+     * Returns a clause that explains why the new instance cannot be created while the old one exists, or empty if the
+     * two can coexist. Has no side effects.
+     */
     default Optional<String> alone(Address address, Entries before, Entries after) {
-        return Optional.of("there can be only one " + kind() + " of this name at a time");
+        return Optional.of("only one " + kind() + " with this name can exist at a time");
     }
 
-    /** Whether the new one is made before the old one goes even where nobody asked for it, as {@link #alone} allows. Pure. */
+    /**
+     * Returns whether a replacement is create-before-destroy by default, provided that {@link #alone} reports no
+     * conflict. Has no side effects.
+     */
     default boolean madeFirst() {
         return false;
     }
 
-    /** Whether one that is there goes on while what it needs is made anew, part by part: a swarm outlives each of several managers. Pure. */
+    /**
+     * Returns whether an existing resource survives while its dependencies are replaced one at a time. For example, a
+     * swarm with several managers survives the replacement of each. Has no side effects.
+     */
     default boolean outlives(Set<Address> needs) {
         return false;
     }
 
-    /** Whether one that was seen with these values is taken as one whose making was broken off, whatever its record says. Pure. */
+    /**
+     * Returns whether the observed values show an interrupted creation, whatever the state says. Has no side effects.
+     */
     default boolean unfinished(Entries seen) {
         return false;
     }
 
-    /** Whether it is made or changed only after this change of something it needs; where not, an order rule has the say. Pure. */
+    /**
+     * Returns whether creating or updating the resource waits for this change to a dependency. If not, an {@link
+     * OrderRule} decides the order. Has no side effects.
+     */
     default boolean waitsFor(Change need) {
         return true;
     }
 
-    /** The classes of its steps by the name under which a saved plan stores them; names are unique over all kinds. */
+    /**
+     * Returns this type's step classes, keyed by the name under which a saved plan stores them. Names must be unique
+     * across all types.
+     */
     Map<String, Class<? extends Step>> acts();
 }

@@ -9,43 +9,47 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Every resource type skep knows, by its kind, and every step by its name. Immutable. */
+/** The registry of resource types by kind and of step classes by name. Immutable. */
 public final class ResourceTypes {
     private final Map<String, ResourceType> byKind = new LinkedHashMap<>();
     private final SortedMap<String, Class<? extends Step>> acts = new TreeMap<>();
     private final Map<Class<?>, String> names = new LinkedHashMap<>();
 
-    /** Fails with IllegalArgumentException where two types share a kind or the name of a step: a bug. */
+    /**
+     * Creates the registry. Throws {@link IllegalArgumentException} if two types share a kind or a step name, which is
+     * a bug.
+     */
     public ResourceTypes(List<? extends ResourceType> types) {
         for (ResourceType type : types) {
-            require(byKind.putIfAbsent(type.kind(), type) == null, "two types are called " + type.kind());
+            require(byKind.putIfAbsent(type.kind(), type) == null, "duplicate resource type " + type.kind());
             type.acts().forEach((name, act) -> {
                 Class<? extends Step> other = acts.putIfAbsent(name, act);
-                require(other == null || other.equals(act), "two steps are called " + name);
+                require(other == null || other.equals(act), "duplicate step name " + name);
                 names.put(act, name);
             });
         }
     }
 
-    /** The type of a resource; a kind nobody knows is a state or plan written by another version of skep. */
+    /**
+     * Returns the type of a resource. An unknown kind means that another version of skep wrote the state or plan, and
+     * throws {@link UserError}.
+     */
     public ResourceType of(Address address) {
         return find(address.kind())
-                .orElseThrow(() -> new UserError("This skep knows no resources of the kind \""
-                        + address.kind() + "\", to which " + address
-                        + " belongs. Use the version of skep that wrote the state."));
+                .orElseThrow(() -> new UserError("This version of skep does not support the resource type \"" + address.kind() + "\" of " + address + ". Use the version of skep that wrote the state."));
     }
 
-    /** The type of a kind. */
+    /** Returns the type for a kind, if there is one. */
     public Optional<ResourceType> find(String kind) {
         return Optional.ofNullable(byKind.get(kind));
     }
 
-    /** The classes of all steps by name. */
+    /** Returns all step classes by name. */
     public SortedMap<String, Class<? extends Step>> acts() {
         return new TreeMap<>(acts);
     }
 
-    /** The name of a step's class. */
+    /** Returns the name under which a step's class is registered. */
     public Optional<String> nameOf(Step step) {
         return Optional.ofNullable(names.get(step.getClass()));
     }

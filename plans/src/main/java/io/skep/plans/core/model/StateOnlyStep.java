@@ -4,7 +4,10 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** The step of a change that asks for no remote act: the resource is only recorded, or only forgotten. */
+/**
+ * The step of a change that needs no remote operation: it only adds the resource to the state or removes it from the
+ * state.
+ */
 public record StateOnlyStep(Address address, boolean forgotten) implements Step {
 
     @Override
@@ -14,7 +17,7 @@ public record StateOnlyStep(Address address, boolean forgotten) implements Step 
 
     @Override
     public String title() {
-        return (forgotten ? "Forget " : "Record ") + address;
+        return forgotten ? "Remove " + address + " from the state" : "Record " + address + " in the state";
     }
 
     @Override

@@ -7,33 +7,45 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * One remote act: a record whose components are what a saved plan stores (addresses, strings, numbers, entries).
- * Running it twice does no harm: it looks first and returns early where the act is already done.
+ * One remote operation of a plan. Implementations are records, and a saved plan stores their components (addresses,
+ * strings, numbers and entries).
+ *
+ * <p>A step must be idempotent: it checks first and returns early if its work is already done.
  */
 public interface Step {
 
-    /** The resource this is a part of changing. */
+    /** Returns the resource whose change this step belongs to. */
     Address address();
 
-    /** What this act occupies: no two steps with the same target run at once. Mostly the host, else the address. */
+    /**
+     * Returns what this step needs exclusive use of: two steps with the same target never run at once. Usually the
+     * host, otherwise the step's own address.
+     */
     Address target();
 
-    /** A sentence without a full stop for people: {@code Install Docker Engine on bravo}. */
+    /** Returns an imperative description without a final period, such as {@code Install Docker Engine on bravo}. */
     String title();
 
     /**
-     * Does the act and returns the outputs it learned of its resource, or {@link Entries#NONE}. Called at most once at a
-     * time, in a virtual thread, after every step it comes after is done. Waits poll and honour interruption.
-     * Secrets and later values are resolved through {@link ApplyContext#resolve} at the moment of use.
+     * Performs the operation and returns the outputs that it learned about its resource, or {@link Entries#NONE}.
+     * Called on a virtual thread after all its predecessors have completed, and never concurrently with itself. Waits
+     * must poll and respond to interruption. Secrets and unknown values must be resolved through {@link
+     * ApplyContext#resolve} at the time of use.
      */
     Entries run(ApplyContext world) throws RemoteException, UserError, InterruptedException;
 
-    /** Whether this step takes something out of service. Once any step of an apply has failed, no such step begins. */
+    /**
+     * Returns whether this step takes something out of service. No disruptive step starts once any step of the apply
+     * has failed.
+     */
     default boolean disruptive() {
         return false;
     }
 
-    /** Whether this step mostly waits, so that the first request to stop interrupts it. Other steps are allowed to finish. */
+    /**
+     * Returns whether this step mostly waits, in which case the first stop request interrupts it. Other steps are
+     * allowed to finish.
+     */
     default boolean interruptible() {
         return false;
     }

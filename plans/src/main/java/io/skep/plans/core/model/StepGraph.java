@@ -4,22 +4,28 @@ import io.skep.plans.resource.Address;
 import java.util.Collection;
 import java.util.List;
 
-/** The steps of a plan and their order while rules still add to it. */
+/** The steps of a plan and the ordering edges between them, to which each {@link OrderRule} may add. */
 public interface StepGraph {
 
-    /** A step in the graph; {@code id} is unique and the same for the same inputs. */
+    /** A step in the graph. Its {@code id} is unique in the plan and the same for the same inputs. */
     record Node(String id, Step step) {}
 
-    /** Every step, in the order in which it was added. */
+    /** Returns all steps, in the order in which they were added. */
     List<Node> steps();
 
-    /** The steps of one resource, in order. */
+    /** Returns the steps of one resource, in order. */
     List<Node> steps(Address address);
 
-    /** {@code later} begins only when {@code earlier} is done. An edge that closes a circle is a bug and throws. */
+    /**
+     * Adds an edge so that {@code later} starts only after {@code earlier} has completed. Throws if the edge would
+     * create a cycle, which is a bug.
+     */
     void after(Node later, Node earlier);
 
-    /** Each of many steps begins only when {@code earlier} is done, but for those that it comes after already. */
+    /**
+     * Orders each of the {@code later} steps after {@code earlier}, except those that {@code earlier} already comes
+     * after.
+     */
     default void allAfter(Collection<Node> later, Node earlier) {
         for (Node each : later) {
             if (!each.equals(earlier) && !comesAfter(/* later= */ earlier, /* earlier= */ each)) {
@@ -28,6 +34,6 @@ public interface StepGraph {
         }
     }
 
-    /** Whether one step already comes after another, directly or not. */
+    /** Returns whether {@code later} is already ordered after {@code earlier}, directly or transitively. */
     boolean comesAfter(Node later, Node earlier);
 }

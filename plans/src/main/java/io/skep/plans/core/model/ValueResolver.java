@@ -7,12 +7,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Computes a later or secret value from its source. Pure: the same outputs and sensitive variables give the same value. A sensitive
- * variable that is not given is a {@link io.skep.plans.failure.UserError} that names it. Safe for any thread.
+ * Computes an unknown or secret value from its source expression. The same outputs and sensitive variables always give
+ * the same value, and there are no side effects. A missing sensitive variable causes a {@link
+ * io.skep.plans.failure.UserError} that names it. Thread-safe.
  */
 @FunctionalInterface
 public interface ValueResolver {
 
-    /** The value; empty where an output it waits for does not exist yet. A value a sensitive variable went into is a secret. */
+    /**
+     * Returns the value, or empty if an output that it depends on does not exist yet. A value derived from a sensitive
+     * variable is a secret.
+     */
     Optional<Value> resolve(Source source, Function<Origin, Optional<Value>> outputs);
 }

@@ -10,12 +10,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the resources that a user names: an address or a block for all its instances, either with {@code *} for any text; a module for all in it. */
+/**
+ * Finds the resources that match an address pattern from the user. An address matches itself, a block matches all its
+ * instances, and a module matches everything in it. In an address or a block, {@code *} matches any text.
+ */
 final class AddressMatcher {
 
     private AddressMatcher() {}
 
-    /** All that one of the texts names; a text that names nothing is an error. */
+    /** Returns the addresses that match any of the patterns. Reports an error for each pattern that matches nothing. */
     static SortedSet<Address> by(
             Collection<String> texts, String option, Collection<Address> all, Diagnostics problems) {
         TreeSet<Address> found = new TreeSet<>();
@@ -30,10 +33,9 @@ final class AddressMatcher {
             }
             if (!any) {
                 problems.add(Diagnostic.error(
-                                "Unknown " + option, "Neither the topology nor the state has a resource " + text + ".")
+                                "Invalid -" + option + " address", "No resource in the topology or the state matches " + text + ".")
                         .withHint(
-                                "An address looks like host.web, host.web[\"a\"] or host.web*, and *.shop_* is all of the stack shop; "
-                                        + "skep state list shows them."));
+                                "Use an address such as host.web, host.web[\"a\"] or host.web*, or *.shop_* for the whole stack shop. " + "Run `skep state list` to see the addresses."));
             }
         }
         return found;

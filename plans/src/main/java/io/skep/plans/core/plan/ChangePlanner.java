@@ -32,15 +32,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the change of every resource, each after what it needs. Four rules go beyond comparing:
+ * Decides the change for every resource, in dependency order. Beyond comparing desired and observed state, four rules
+ * apply:
  *
  * <ul>
- *   <li>What needs something that is changed may have to follow, though nothing differs yet: its kind knows.
- *   <li>What needs something that is made anew is made anew with it, for it must be gone before.
- *   <li>What an earlier run began and did not finish is changed again even where no difference is seen: an act may have parts one cannot see.
- *   <li>What cannot be reached is an error, unless something it needs is changed by this plan, which may be why: then it is made
- *       again with it where it was not settled, and is left for the next plan where it was. It is an error all the same where it would go on
- *       while what it needs is made anew: that takes somebody who sees to it.
+ * <li>A change to a dependency may require an update although nothing differs yet. The resource type decides.
+ * <li>If a dependency is replaced, its dependents are replaced too, because they must be destroyed before it.
+ * <li>A change that an earlier run did not finish is repeated even if no difference is observed, because a step may
+ *   have effects that cannot be observed.
+ * <li>An unreachable resource is an error, unless this plan changes one of its dependencies, which may be the cause. In
+ *   that case, a pending resource is created or updated again, and a settled one is left for the next plan. It is still
+ *   an error if the resource must survive the replacement of a dependency, because that requires access to it.
  * </ul>
  */
 final class ChangePlanner {
@@ -60,7 +62,7 @@ final class ChangePlanner {
         this.resolution = new DeferredValues(situation.resolving(), this::stableOutputs);
     }
 
-    /** Decides on all of them; {@code order} has what is wanted, each after what it needs. */
+    /** Plans the changes of all resources. {@code order} lists the desired ones in dependency order. */
     void decide(List<Address> order) {
         for (Address address : order) {
             situation.wanted(address).ifPresent(resource -> {
@@ -82,7 +84,7 @@ final class ChangePlanner {
         });
     }
 
-    /** What is wanted, with what is to be left as it is. */
+    /** Returns the desired spec with {@code ignore_changes} applied. */
     private Entries kept(Address address, Entries spec) {
         Lifecycle lifecycle = situation.directions().lifecycle(address);
         boolean there = situation.recorded(address).isPresent()
@@ -98,17 +100,17 @@ final class ChangePlanner {
                 .ifPresent(problem -> problems.put(address, problem));
     }
 
-    /** One change for each resource. */
+    /** Returns one change for each resource. */
     SortedMap<Address, Change> all() {
         return changes;
     }
 
-    /** The wanted specs, with every later value that is known already. */
+    /** Returns the desired specs, with every value that is already known resolved. */
     Map<Address, Entries> specs() {
         return specs;
     }
 
-    /** What is wrong with resources, or to be said of them. */
+    /** Returns the errors and warnings by resource. */
     SortedMap<Address, Diagnostic> problems() {
         return problems;
     }
@@ -128,12 +130,10 @@ final class ChangePlanner {
                 problems.put(
                         address,
                         Diagnostic.error(
-                                        "Something else bears this name",
-                                        address + " (" + resource.place() + ") is there already and is not ours: " + why
-                                                + ".")
+                                        "Resource already exists",
+                                        address + " (" + resource.place() + ") already exists and is not managed by this state: " + why + ".")
                                 .withHint(
-                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to"
-                                                + " restore the state. Otherwise, give it another name in the topology or remove the other one."));
+                                        "If skep created it and the state was lost, run `skep orphans` to list such hosts and `skep recover` to" + " restore the state. Otherwise, rename it in the topology or remove the existing one."));
                 yield new Change.NoOp(address);
             }
         };
@@ -152,7 +152,7 @@ final class ChangePlanner {
     private Change unimported(Address address, String id, String why) {
         problems.put(
                 address,
-                Diagnostic.error("Cannot be imported", "\"" + id + "\" cannot become " + address + ": " + why + "."));
+                Diagnostic.error("Cannot import resource", "Cannot import \"" + id + "\" as " + address + ": " + why + "."));
         return new Change.NoOp(address);
     }
 
@@ -234,7 +234,7 @@ final class ChangePlanner {
     }
 
     private static Difference remade(Address need) {
-        return new Difference("needs", new Text(need.toString()), new Text(need + " made anew"), true);
+        return new Difference("needs", new Text(need.toString()), new Text(need + " (replaced)"), true);
     }
 
     private Change unreachable(Address address, Entries spec, String why, Resource resource) {
@@ -243,13 +243,13 @@ final class ChangePlanner {
                         || !(changes.getOrDefault(need, new Change.NoOp(need)) instanceof Change.NoOp));
         boolean told = resource.needs().stream().anyMatch(need -> problems.containsKey(need));
         ResourceStatus progress = situation.recorded(address).map(ResourceState::progress).orElse(ResourceStatus.MAKING);
-        // What was never made may wait for a host that still boots: its steps wait for it, and say so when it never
-        // comes.
+        // A resource that was never fully created may be on a host that is still booting. Its steps wait for the host
+        // and report it if it never responds.
         if (!baseChanges && progress != ResourceStatus.MAKING) {
             if (!told) {
                 problems.put(address, unreachable(address, why, resource));
             } else {
-                problems.put(address, Diagnostic.error("Cannot be reached", address + " neither: " + why + "."));
+                problems.put(address, Diagnostic.error("Resource is unreachable", address + " is also unreachable: " + why + "."));
             }
             return new Change.NoOp(address);
         }
@@ -275,14 +275,13 @@ final class ChangePlanner {
     }
 
     private static Diagnostic unreachable(Address address, String why, Resource resource) {
-        return Diagnostic.error("Cannot be reached", address + " (" + resource.place() + "): " + why + ".")
-                .withHint("Mend the connection and run plan again, or take it out of the topology to remove it.");
+        return Diagnostic.error("Resource is unreachable", address + " (" + resource.place() + "): " + why + ".")
+                .withHint("Fix the connection and run `skep plan` again, or remove the resource from the topology to destroy it.");
     }
 
     private static Diagnostic unclear(Address address, String why) {
-        String detail = address + " cannot be reached yet: " + why
-                + ". What it needs is changed by this plan; run plan again after it.";
-        return Diagnostic.warning("Not looked at", detail);
+        String detail = address + " is not reachable yet: " + why + ". This plan changes one of its dependencies. Run `skep plan` again after applying it.";
+        return Diagnostic.warning("Resource not refreshed", detail);
     }
 
     private Change unwanted(Address address, ResourceState recorded) {
@@ -291,24 +290,23 @@ final class ChangePlanner {
                 .findFirst();
         if (removal.isPresent() && !situation.options().destroy()) {
             return new Change.Forget(
-                    address, "a removed block says so, at " + removal.get().place());
+                    address, "a removed block at " + removal.get().place() + " has destroy = false");
         }
         if (address.isFormer()) {
             return formerOne(address, recorded);
         }
-        String reason = situation.options().destroy() ? "everything is taken down" : "the topology no longer names it";
+        String reason = situation.options().destroy() ? "all resources are being destroyed" : "it is no longer in the topology";
         return switch (situation.seen(address)) {
             case Observed.Present(Entries values, var _) -> new Change.Delete(address, values, reason);
             case Observed.Absent(String left) -> gone(address, recorded, left);
-            case Observed.Foreign(String why) -> new Change.Forget(address, "its name belongs to something else: " + why);
+            case Observed.Foreign(String why) -> new Change.Forget(address, "its name now belongs to another resource: " + why);
             case Observed.Unreachable(String why) ->
                 situation.options().giveUp()
-                        ? new Change.Forget(address, "given up, for it cannot be reached: " + why)
+                        ? new Change.Forget(address, "it is unreachable and -forget-unreachable is set: " + why)
                         : new Change.Delete(
                                 address,
                                 recorded.spec(),
-                                reason + "; it cannot be reached now: " + why
-                                        + " (-forget-unreachable gives it up and leaves behind what is there)");
+                                reason + "; it is currently unreachable: " + why + " (use -forget-unreachable to remove it from the state without destroying it)");
         };
     }
 
@@ -316,18 +314,18 @@ final class ChangePlanner {
         return switch (situation.seen(address)) {
             case Observed.Present(Entries values, var _) -> Change.Delete.ofFormer(address, values);
             case Observed.Absent(String left) -> gone(address, recorded, left);
-            case Observed.Foreign(String why) -> new Change.Forget(address, "its name belongs to something else: " + why);
+            case Observed.Foreign(String why) -> new Change.Forget(address, "its name now belongs to another resource: " + why);
             case Observed.Unreachable _ -> Change.Delete.ofFormer(address, recorded.spec());
         };
     }
 
     private static Change gone(Address address, ResourceState recorded, String left) {
         return left.isEmpty()
-                ? new Change.Forget(address, "it is gone already")
-                : new Change.Delete(address, recorded.spec(), "it is gone already, and " + left + " is left");
+                ? new Change.Forget(address, "it no longer exists")
+                : new Change.Delete(address, recorded.spec(), "it no longer exists, but " + left + " remains");
     }
 
-    /** Outputs that this plan does not put in doubt. */
+    /** Returns a resource's outputs if this plan leaves them valid, and none otherwise. */
     private Entries stableOutputs(Address address) {
         return Optional.ofNullable(changes.get(address))
                 .filter(change -> change instanceof Change.NoOp || change instanceof Change.Update)
@@ -335,7 +333,7 @@ final class ChangePlanner {
                 .orElse(Entries.NONE);
     }
 
-    /** A value with every part that this plan leaves known. */
+    /** Resolves every part of a value that is known at plan time. */
     Value known(Value value) {
         return resolution.known(value);
     }

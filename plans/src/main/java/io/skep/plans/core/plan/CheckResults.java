@@ -5,12 +5,12 @@ import io.skep.plans.core.model.Condition;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import java.util.List;
 
-/** What is said of checks. */
+/** Converts the failed assertions of {@code check} blocks to warnings. */
 public final class CheckResults {
 
     private CheckResults() {}
 
-    /** A warning for each assertion that does not hold. */
+    /** Returns a warning for each failed assertion. */
     public static List<Diagnostic> failures(Check check) {
         return check.asserts().stream()
                 .filter(each -> each.verdict() == Condition.Verdict.FAILS)

@@ -17,15 +17,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The rest of the plan, for types and rules: the specs are of what is wanted, the changes of what is selected. What no target selects
- * stays as it is recorded. Used by one thread.
+ * The {@link PlanContext} that resource types and order rules receive. It holds the specs of the desired resources and
+ * the changes of the selected ones; a resource that is not selected keeps its stored spec. Not thread-safe.
  */
 final class DefaultPlanContext implements PlanContext {
     private final PlanInputs situation;
     private final Map<Address, Entries> specs;
     private final Map<Address, Change> changes;
     private final SortedSet<Address> addresses;
-    /** By kind, once somebody asked: types ask for each of their resources. */
+    /** Caches the addresses by kind, because types request them once for each of their resources. */
     private final Map<String, SortedSet<Address>> wanted = new HashMap<>();
 
     DefaultPlanContext(PlanInputs situation, Map<Address, Entries> specs, SortedMap<Address, Change> changes) {

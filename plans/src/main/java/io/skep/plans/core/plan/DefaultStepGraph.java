@@ -15,17 +15,17 @@ import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The graph of a plan's steps. Used by one thread. */
+/** The mutable graph of a plan's steps. Not thread-safe. */
 final class DefaultStepGraph implements StepGraph {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<String, Integer> places = new HashMap<>();
     private final List<SortedSet<Integer>> earlier = new ArrayList<>();
     private final Map<Address, List<Node>> byAddress = new HashMap<>();
 
-    /** Adds a step that comes after nothing yet. */
+    /** Adds a step without predecessors. */
     Node add(Node node) {
         if (places.putIfAbsent(node.id(), nodes.size()) != null) {
-            throw new IllegalStateException("two steps are called " + node.id());
+            throw new IllegalStateException("duplicate step ID " + node.id());
         }
         nodes.add(node);
         earlier.add(new TreeSet<>());
@@ -33,7 +33,9 @@ final class DefaultStepGraph implements StepGraph {
         return node;
     }
 
-    /** Like {@link #after}, but leaves looking for circles to {@link #ordered}, which does it once for all. */
+    /**
+     * Adds an edge like {@link #after}, but defers cycle detection to {@link #ordered}, which checks all edges at once.
+     */
     void link(Node later, Node first) {
         earlier.get(place(later)).add(place(first));
     }
@@ -50,16 +52,16 @@ final class DefaultStepGraph implements StepGraph {
 
     @Override
     public void after(Node later, Node first) {
-        boolean circle = comesAfter(/* later= */ first, /* first= */ later);
+        boolean circle = comesAfter(/* later= */ first, /* earlier= */ later);
         if (circle || later.equals(first)) {
-            throw new IllegalStateException(later.id() + " cannot come after " + first.id() + ", which comes after it");
+            throw new IllegalStateException("ordering " + later.id() + " after " + first.id() + " would create a cycle");
         }
         link(later, first);
     }
 
     @Override
     public void allAfter(Collection<Node> later, Node first) {
-        // What comes before it stays the same however many come after it, so that it is found out once.
+        // Adding successors does not change a step's predecessors, so they are computed only once.
         BitSet before = before(place(first), /* goal= */ -1);
         for (Node each : later) {
             int place = place(each);
@@ -75,7 +77,9 @@ final class DefaultStepGraph implements StepGraph {
         return before(place(later), goal).get(goal);
     }
 
-    /** All that comes before a step, or less once a goal is found among it. */
+    /**
+     * Returns the transitive predecessors of a step. Stops early, with a partial result, once it finds {@code goal}.
+     */
     private BitSet before(int place, int goal) {
         BitSet met = new BitSet();
         Deque<Integer> open = new ArrayDeque<>(earlier.get(place));
@@ -92,14 +96,16 @@ final class DefaultStepGraph implements StepGraph {
         return met;
     }
 
-    /** The ids of the steps that one comes directly after. */
+    /** Returns the IDs of a step's direct predecessors. */
     SortedSet<String> before(Node node) {
         TreeSet<String> ids = new TreeSet<>();
         earlier.get(place(node)).forEach(each -> ids.add(nodes.get(each).id()));
         return ids;
     }
 
-    /** The steps in an order that respects every edge, first added first; shorter where some wait for each other in a circle. */
+    /**
+     * Returns the steps in topological order, with ties broken by insertion order. Omits the steps that a cycle blocks.
+     */
     List<Node> ordered() {
         int[] waits = new int[nodes.size()];
         List<List<Integer>> laterOnes = new ArrayList<>();

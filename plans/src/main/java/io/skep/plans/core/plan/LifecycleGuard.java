@@ -10,10 +10,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
-/** Refuses what the lifecycle of a resource forbids. Pure. */
+/** Rejects the changes that a resource's {@code lifecycle} block forbids or makes impossible. Has no side effects. */
 record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues resolution) {
 
-    /** Why a change may not be made; empty where it may. */
+    /** Returns an error if the change is not allowed. */
     Optional<Diagnostic> refuses(Change change) {
         return switch (change) {
             case Change.Delete delete -> destroyed(delete.address());
@@ -29,15 +29,13 @@ record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues r
             case FAILS -> Optional.empty();
             case HOLDS ->
                 Optional.of(Diagnostic.error(
-                                "Must not be destroyed",
-                                "This plan would destroy " + address + ", and its lifecycle (" + lifecycle.place()
-                                        + ") has prevent_destroy.")
-                        .withHint("Leave it out of this plan with -exclude, or take prevent_destroy out."));
+                                "Resource cannot be destroyed",
+                                "This plan would destroy " + address + ", but its lifecycle block (" + lifecycle.place() + ") sets prevent_destroy.")
+                        .withHint("Leave the resource out of this plan with -exclude, or remove prevent_destroy."));
             case UNKNOWN ->
                 Optional.of(Diagnostic.error(
-                        "Not known whether it may be destroyed",
-                        "This plan would destroy " + address + ", and what prevent_destroy says (" + lifecycle.place()
-                                + ") is known only after apply."));
+                        "Unknown prevent_destroy value",
+                        "This plan would destroy " + address + ", but the value of prevent_destroy (" + lifecycle.place() + ") is known only after apply."));
         };
     }
 
@@ -48,11 +46,11 @@ record LifecycleGuard(ResourceTypes types, Lifecycle lifecycle, DeferredValues r
         Address address = replace.address();
         Entries before = replace.before();
         Optional<String> why = replace.cause() == Change.Cause.NEEDS
-                ? Optional.of("what it stands on is removed before it is made anew")
+                ? Optional.of("one of its dependencies is destroyed before being recreated")
                 : types.of(address).alone(address, before, replace.after());
         return why.map(reason -> Diagnostic.error(
-                        "Cannot be created before it is destroyed",
-                        address + " has create_before_destroy (" + lifecycle.place() + "), but " + reason + ".")
-                .withHint("Take create_before_destroy out, or give the new one another name."));
+                        "Cannot create before destroy",
+                        address + " sets create_before_destroy (" + lifecycle.place() + "), but " + reason + ".")
+                .withHint("Remove create_before_destroy, or give the new resource a different name."));
     }
 }

@@ -22,11 +22,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@code moved} blocks of a topology make of a state. Pure: the state they lead to is only recorded when the plan is applied.
+ * The result of applying a topology's {@code moved} blocks to a state. Computing it has no side effects; the new state
+ * is stored only when the plan is applied.
  *
- * @param state the state under the new addresses
- * @param entries the moves that are to be recorded
- * @param problems contradictions among the blocks, or between them and what there is
+ * @param state the state with the new addresses
+ * @param entries the journal entries for the moves
+ * @param problems conflicts among the blocks, or between a block and the topology or state
  */
 record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> problems) {
 
@@ -39,7 +40,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private final State state;
         private final ResourceTypes types;
         private final Map<Address, Move> bySource = new HashMap<>();
-        /** The one that names the least first. */
+        /** The moves of whole modules, most specific first. */
         private final List<Move> ofModules;
 
         private final List<Diagnostic> problems = new ArrayList<>();
@@ -58,21 +59,18 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         MovedResources moves() {
             Map<Address, Move> byGoal = new HashMap<>();
             for (Move move : topology.directions().moves()) {
-                once(bySource.put(move.from(), move), move, move.from() + " is moved", "from");
-                once(byGoal.put(move.to(), move), move, "something is moved to " + move.to(), "to");
+                once(bySource.put(move.from(), move), move, "move " + move.from(), "from");
+                once(byGoal.put(move.to(), move), move, "move a resource to " + move.to(), "to");
                 if (renamesParts(move)) {
                     problem(
-                            "Cannot be moved",
-                            move.from() + " (" + move.place()
-                                    + ") is no resource, and its parts are called after it: as " + move.to()
-                                    + " they would be destroyed and made anew all the same.",
-                            "Keep its name, or take the moved block out where that is meant.");
+                            "Cannot move resource",
+                            move.from() + " (" + move.place() + ") is not a resource itself, and its resources are named after it. Moving it to " + move.to() + " would still destroy and recreate them.",
+                            "Keep the old name, or remove the moved block if you intend to recreate them.");
                 } else if (stillWanted(move)) {
                     problem(
-                            "Moved and still asked for",
-                            move.from() + " is moved to " + move.to() + " (" + move.place()
-                                    + "), but the topology still asks for it.",
-                            "Rename its block, or take the moved block out.");
+                            "Moved resource is still declared",
+                            move.from() + " is moved to " + move.to() + " (" + move.place() + "), but the topology still declares it.",
+                            "Rename its block, or remove the moved block.");
                 }
             }
             StateBuilder ledger = new StateBuilder(state);
@@ -91,7 +89,10 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             return new MovedResources(ledger.state(), entries, problems);
         }
 
-        /** A former one that is wanted again has its address again; what was begun in its place is set aside to be removed. */
+        /**
+         * Moves a deposed instance that is desired again back to its address. Its unfinished replacement is deposed
+         * instead, to be destroyed.
+         */
         private void reinstated(StateBuilder ledger, List<JournalEntry> entries) {
             for (ResourceState recorded : state.resources().values()) {
                 Address former = recorded.address();
@@ -129,7 +130,9 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
             ledger.enter(state.serial(), entry);
         }
 
-        /** A block that is no resource itself has no record that could move. */
+        /**
+         * Returns whether the move renames a block that is not a resource itself, and so has no state entry to move.
+         */
         private boolean renamesParts(Move move) {
             return !move.from().isModule()
                     && types.find(move.from().kind()).isEmpty()
@@ -150,11 +153,12 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                                     && each.block().equals(move.from())));
         }
 
-        /** Where a record goes in the end, however many moves that takes. */
+        /** Follows a chain of moves and returns the final address. */
         private Address goal(Address start) {
             Set<Address> way = new LinkedHashSet<>();
             Address at = start;
-            // Modules that are moved into each other make addresses ever longer, and none comes again.
+            // The size limit is needed because modules moved into each other produce ever longer addresses that never
+            // repeat.
             while (way.add(at) && way.size() <= 2 * bySource.size() + 1) {
                 Optional<Address> next = next(at);
                 if (next.isEmpty()) {
@@ -163,7 +167,7 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
                 at = next.get();
             }
             String path = way.stream().map(Address::toString).collect(Collectors.joining(" to "));
-            problem("Moved in a circle", path + " to " + at + ".", "Take one of these moved blocks out.");
+            problem("Cycle in moved blocks", "The moved blocks form a cycle: " + path + " to " + at + ".", "Remove one of these moved blocks.");
             return start;
         }
 
@@ -183,25 +187,25 @@ record MovedResources(State state, List<JournalEntry> entries, List<Diagnostic> 
         private boolean mayMove(ResourceState recorded, Address goal) {
             Optional<String> why = types.of(goal).bound(recorded.address(), goal, recorded.spec());
             why.ifPresent(reason -> problem(
-                    "Cannot be moved",
-                    recorded.address() + " cannot become " + goal + " without being made anew: " + reason + ".",
-                    "Take the moved block out, so that it is removed and made anew, or keep its name."));
+                    "Cannot move resource",
+                    recorded.address() + " cannot be moved to " + goal + " without being replaced: " + reason + ".",
+                    "Remove the moved block to destroy and recreate the resource, or keep its old name."));
             return why.isEmpty();
         }
 
         private void taken(Address from, Address goal) {
             problem(
-                    "Moved to where something is already",
-                    from + " cannot become " + goal + ", for there is such a resource in the state already.",
-                    "Take the moved block out, or remove one of them first.");
+                    "Move destination already exists",
+                    from + " cannot be moved to " + goal + ", because the state already has a resource at that address.",
+                    "Remove the moved block, or remove one of the two resources first.");
         }
 
         private void once(@Nullable Move first, Move second, String what, String side) {
             if (first != null) {
                 problem(
-                        "Moved twice",
-                        what + " by two moved blocks (" + first.place() + ", " + second.place() + ").",
-                        "Let every address be the \"" + side + "\" of one moved block only.");
+                        "Ambiguous moved blocks",
+                        "Two moved blocks (" + first.place() + ", " + second.place() + ") " + what + ".",
+                        "Use each address as the \"" + side + "\" of only one moved block.");
             }
         }
 

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lays what was seen over what was asked for, where the two differ. */
+/** Overwrites the attributes of a spec with their observed values wherever the two differ. */
 final class ObservedOverlay {
     private static final Pattern STEP = Pattern.compile("\\[\"(.*?)\"]|\\[(\\d+)]|\\.?([^.\\[]+)");
 
     private ObservedOverlay() {}
 
     /**
-     * The spec that has no differences to what was seen.
+     * Returns a spec that matches the observed values.
      *
-     * @param seenIsAfter whether the differences hold what was seen as their later value, as drift does
+     * @param seenIsAfter whether the differences hold the observed value in {@code after}, as drift does
      */
     static Entries over(Entries spec, List<Difference> differences, Entries seen, boolean seenIsAfter) {
         Entries accepted = spec;
@@ -29,7 +29,10 @@ final class ObservedOverlay {
         return accepted;
     }
 
-    /** The names and keys of a path, up to the first number: a list that differs is taken as a whole. */
+    /**
+     * Splits a path into names and keys. Stops at the first list index, because a list that differs is replaced as a
+     * whole.
+     */
     private static List<String> steps(String path) {
         List<String> steps = new ArrayList<>();
         Matcher matcher = STEP.matcher(path);

@@ -10,14 +10,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An operation on what is recorded, as a plan without changes: its steps are journaled and shown as those of any other plan, and
- * leave what is asked for as it is recorded; only what they learn is.
+ * Wraps an operation on existing resources in a plan without changes. Its steps are journaled and displayed like those
+ * of any other plan. They leave the stored specs unchanged; only the outputs that they return are stored.
  */
 public final class OperationPlan {
 
     private OperationPlan() {}
 
-    /** The plan of steps that are done one after the other. */
+    /** Returns a plan that runs the steps sequentially. */
     public static Plan of(State state, List<? extends Step> steps) {
         List<PlannedStep> planned = new ArrayList<>();
         SortedSet<String> before = new TreeSet<>();

@@ -13,20 +13,21 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * What will be done: changes for eyes, ordered steps for hands. Needs no other file to be applied; what it may not hold
- * is the content of a secret, which apply asks for again.
+ * An execution plan: the changes that the user reviews and the ordered steps that apply runs. A plan is self-contained,
+ * except that it never holds the content of a secret, which apply must be given again.
  *
- * @param topology name, and {@code digest} over the topology's sources and variables
- * @param lineage and {@code serial} of the state it was made from
- * @param wanted the resources asked for, recorded as they are reached
- * @param drift how the world differs from the record, whatever the topology says
- * @param changes one for each resource, in the order of addresses; no-ops too
- * @param steps in an order that respects what each comes after
- * @param fingerprints of what was seen of each resource; apply looks again and refuses when one differs
- * @param outputs the topology's outputs when all is done
- * @param sources documents and {@code variables} it came from, with which secrets are computed again
- * @param warnings of order rules and topology
- * @param terms what it holds beside changes and steps
+ * @param topology the topology's name; {@code digest} is a hash of its sources and variables
+ * @param lineage the lineage of the state from which the plan was created; {@code serial} is that state's serial
+ * @param wanted the desired resources, each stored in the state when its change completes
+ * @param drift the differences between the stored and the observed state, regardless of the topology
+ * @param changes one change for each resource, including no-ops, in address order
+ * @param steps the steps in topological order
+ * @param fingerprints a hash of each resource's observed state; apply refreshes again and rejects the plan if one
+ *     differs
+ * @param outputs the topology's outputs after the apply
+ * @param sources the source documents, which together with {@code variables} are used to recompute secrets
+ * @param warnings warnings from order rules and the topology
+ * @param terms the plan's mode, state updates, imports, conditions and checks
  */
 public record Plan(
         String topology,
@@ -44,7 +45,7 @@ public record Plan(
         List<Diagnostic> warnings,
         PlanMetadata terms) {
 
-    /** A plan of changes only. */
+    /** Creates a plan without metadata. */
     public Plan(
             String topology,
             String digest,
@@ -83,13 +84,16 @@ public record Plan(
         warnings = List.copyOf(warnings);
     }
 
-    /** Whether there is nothing to do. */
+    /** Returns whether the plan has nothing to do. */
     public boolean empty() {
         return changes.stream().allMatch(Change.NoOp.class::isInstance)
                 && terms.notes().isEmpty();
     }
 
-    /** The notes by which old ones make room for those that are made before they go: of each such address, its last move. */
+    /**
+     * Returns the state updates that depose old instances for create-before-destroy replacements: the last move of each
+     * replaced address.
+     */
     public List<JournalEntry.Moved> setAside() {
         Set<Address> replaced = new HashSet<>();
         for (Change change : changes) {

@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a plan holds beside its changes and steps.
+ * The contents of a plan other than its changes and steps.
  *
- * @param believed whether the record was believed instead of looking
- * @param notes what apply writes down before its first step, in this order: moves, what is taken up, what was seen
- * @param imported what is taken up, and what its type calls it
- * @param conditions of the resources in the plan, as far as they are known
- * @param checks of the topology, as far as they are known
+ * @param believed whether the plan trusted the state instead of refreshing it
+ * @param notes the entries that apply journals before its first step, in this order: moves, imports, refresh results
+ * @param imported the import ID of each imported resource
+ * @param conditions the conditions of the planned resources, resolved as far as possible
+ * @param checks the topology's checks, resolved as far as possible
  */
 public record PlanMetadata(
         PlanOptions.Mode mode,
@@ -27,7 +27,7 @@ public record PlanMetadata(
         SortedMap<Address, Conditions> conditions,
         List<Check> checks) {
 
-    /** Those of a plan of changes only. */
+    /** The metadata of a plan that consists only of changes. */
     public static final PlanMetadata NONE =
             new PlanMetadata(PlanOptions.Mode.USUAL, false, List.of(), new TreeMap<>(), new TreeMap<>(), List.of());
 
@@ -38,9 +38,9 @@ public record PlanMetadata(
         checks = List.copyOf(checks);
     }
 
-    /** What must hold before anything is done to a resource, and after. */
+    /** The preconditions and postconditions of a resource. */
     public record Conditions(List<Condition> before, List<Condition> after) {
-        /** Nothing. */
+        /** No conditions. */
         public static final Conditions NONE = new Conditions(List.of(), List.of());
 
         public Conditions {
@@ -49,12 +49,12 @@ public record PlanMetadata(
         }
     }
 
-    /** What must hold of a resource. */
+    /** Returns the conditions of a resource. */
     public Conditions conditions(Address address) {
         return conditions.getOrDefault(address, Conditions.NONE);
     }
 
-    /** The old address by the new one, of everything that moves. */
+    /** Returns the old address of every moved resource, keyed by its new address. */
     public SortedMap<Address, Address> moves() {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (JournalEntry note : notes) {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a plan comes about: lock, read the state, look at everything, plan. Changes nothing but beginning a state where there is none. */
+/**
+ * Creates a plan: locks and loads the state, refreshes all resources and runs the {@link Planner}. Changes nothing,
+ * except that it initializes the state if there is none.
+ */
 public final class PlanOperation {
     private final OperationContext setting;
 
@@ -23,7 +26,10 @@ public final class PlanOperation {
         this.setting = setting;
     }
 
-    /** Tells it. Fails with Locked, or with UserError where the state cannot be read. */
+    /**
+     * Creates the plan. Throws {@code StateLockedException} if the state is locked, and {@code UserError} if it cannot
+     * be read.
+     */
     public PlanResult tell(Topology topology, PlanOptions options) throws InterruptedException {
         try (StateLock _ = setting.store().lock("plan", setting.patience())) {
             State state = stateOf(topology);
@@ -32,7 +38,7 @@ public final class PlanOperation {
         }
     }
 
-    /** The first plan gives the state its lineage, so that the next one is the same. */
+    /** Loads the state or initializes it. The first plan fixes the lineage, so that a repeated plan is identical. */
     private State stateOf(Topology topology) {
         return setting.store()
                 .load()

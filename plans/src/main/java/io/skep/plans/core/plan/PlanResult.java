@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What planning came to.
+ * The result of planning.
  *
- * @param plan empty where there are errors
- * @param diagnostics errors and warnings; the warnings are in the plan too
- * @param refusals those of the diagnostics that say a condition does not hold, by the resource it is written for
- * @param knownOutputs the outputs after the last apply, in the state that was planned from
+ * @param plan the plan; empty if there are errors
+ * @param diagnostics errors and warnings; the plan also contains the warnings
+ * @param refusals the diagnostics that report failed conditions, by the resource that declares the condition
+ * @param knownOutputs the outputs of the last apply, from the state that was planned against
  */
 public record PlanResult(
         Optional<Plan> plan,

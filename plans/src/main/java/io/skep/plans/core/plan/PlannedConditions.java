@@ -18,10 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Judges conditions and checks as far as a plan knows them. What fails is an error for a resource and a warning for a check.
+ * Evaluates conditions and checks as far as their values are known at plan time. A failed resource condition is an
+ * error; a failed check is a warning.
  *
- * @param known gives a value with every part that the plan leaves known
- * @param refusals where the errors are put by their resource, too
+ * @param known resolves every part of a value that is known at plan time
+ * @param refusals additionally collects the errors by resource
  */
 record PlannedConditions(
         Directives directions,
@@ -29,7 +30,7 @@ record PlannedConditions(
         Diagnostics problems,
         SortedMap<Address, List<Diagnostic>> refusals) {
 
-    /** The conditions of these resources. */
+    /** Evaluates and returns the conditions of the given resources. */
     SortedMap<Address, Conditions> of(SortedSet<Address> resources) {
         TreeMap<Address, Conditions> conditions = new TreeMap<>();
         directions.lifecycles().forEach((address, lifecycle) -> {
@@ -66,8 +67,9 @@ record PlannedConditions(
     }
 
     /**
-     * The checks; what does not hold is said. What must hold of an output stops the plan where it is known now; what is known only after
-     * apply is a check from then on, since there is nothing left to stop.
+     * Evaluates and returns the checks, with a warning for each failure. An output's precondition rejects the plan if
+     * it already fails. If it is known only after apply, it becomes a check, because there is nothing left to stop by
+     * then.
      */
     List<Check> checks() {
         List<Check> checks =

@@ -7,12 +7,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A step and what it waits for.
+ * A step together with its position in a plan.
  *
- * @param id unique in the plan and the same for the same inputs
- * @param after ids of the steps that must be done before it begins
- * @param settles whether its resource has reached what was planned once this step is done
- * @param doing what its resource is undergoing: recorded when it is begun
+ * @param id unique in the plan, and the same for the same inputs
+ * @param after the IDs of the steps that must complete before this one starts
+ * @param settles whether this step completes its resource's change
+ * @param doing the status that is stored for the resource when this step starts
  */
 public record PlannedStep(String id, Step step, SortedSet<String> after, boolean settles, ResourceStatus doing) {
     public PlannedStep {

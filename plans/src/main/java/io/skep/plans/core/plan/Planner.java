@@ -34,8 +34,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes a plan from what is wanted, what is recorded and what was seen. Pure: it touches nothing, and the same inputs give the same plan.
- * Errors are collected; with one there is no plan.
+ * Computes a plan from the desired, stored and observed state. It has no side effects, and the same inputs give the
+ * same plan. Errors are collected rather than thrown; if there are any, the result has no plan.
  */
 public final class Planner {
     private final ResourceTypes types;
@@ -43,7 +43,7 @@ public final class Planner {
     private final ValueResolver resolving;
     private final SecretDigest digests;
 
-    /** A planner over the state that {@code digests} are of. */
+    /** Creates a planner for the state to which {@code digests} belongs. */
     public Planner(ResourceTypes types, List<OrderRule> rules, ValueResolver resolving, SecretDigest digests) {
         this.types = types;
         this.rules = List.copyOf(rules);
@@ -51,12 +51,12 @@ public final class Planner {
         this.digests = digests;
     }
 
-    /** The plan: changes, then steps, then their order. */
+    /** Computes the changes, then their steps, then the order of the steps. */
     public PlanResult plan(Topology topology, State state, SortedMap<Address, Observed> seen, PlanOptions options) {
         return plan(topology, state, seen, options, new TreeMap<>());
     }
 
-    /** The same where a look found something to say of what is wanted. */
+    /** Computes the plan and includes the diagnostics that the refresh produced for the selected resources. */
     PlanResult plan(
             Topology topology,
             State state,
@@ -145,7 +145,7 @@ public final class Planner {
                 terms));
     }
 
-    /** A plan that changes nothing but the record. */
+    /** Builds a plan that only updates the state. */
     private Plan recording(
             Topology topology, MovedResources moves, PlanInputs situation, SortedSet<Address> selected, Diagnostics problems) {
         boolean refreshes = situation.options().mode() == PlanOptions.Mode.REFRESH_ONLY;
@@ -192,39 +192,37 @@ public final class Planner {
         List<Diagnostic> problems = new ArrayList<>();
         if (!options.replaces().isEmpty() && options.mode() != PlanOptions.Mode.USUAL) {
             problems.add(Diagnostic.error(
-                    "Replace and nothing made", "-replace makes something anew, which this kind of plan does not."));
+                    "Incompatible -replace option", "-replace recreates a resource, but a destroy, refresh-only or import plan creates nothing."));
         }
         if (!options.looks() && options.mode() == PlanOptions.Mode.REFRESH_ONLY) {
             problems.add(Diagnostic.error(
-                    "Refresh only, and no refresh",
-                    "-refresh-only is about what is seen, and -refresh=false looks at nothing."));
+                    "Incompatible refresh options",
+                    "-refresh-only cannot be combined with -refresh=false, which skips the refresh."));
         }
         options.replaces().stream()
                 .filter(text -> topology.resources().keySet().stream().anyMatch(each -> each.isBelow(text)))
                 .forEach(module -> problems.add(Diagnostic.error(
-                                "Replace a whole module", "-replace takes resources, and " + module + " is a module.")
-                        .withHint("Name what is to be made anew; " + module + ".* is all of it.")));
+                                "Cannot replace a module", "-replace accepts only resources, but " + module + " is a module.")
+                        .withHint("Name the resources to replace, or use " + module + ".* for all resources in the module.")));
         topology.directions().removals().stream()
                 .filter(each -> topology.resources().keySet().stream().anyMatch(each.from()::covers))
                 .forEach(each -> problems.add(Diagnostic.error(
-                                "Removed and still asked for",
-                                each.from() + " is removed (" + each.place() + "), but the topology still asks for it.")
-                        .withHint("Take its block out, or the removed block.")));
+                                "Removed resource is still declared",
+                                each.from() + " is listed in a removed block (" + each.place() + "), but the topology still declares it.")
+                        .withHint("Delete either its block or the removed block.")));
         topology.directions().removals().stream()
                 .filter(each -> !each.destroy() && !each.from().isModule())
                 .filter(each -> types.find(each.from().kind()).isEmpty())
                 .forEach(each -> problems.add(Diagnostic.error(
-                                "Nothing to let go of",
-                                each.from() + " (" + each.place()
-                                        + ") is no resource; what it stands for would be destroyed all the same.")
-                        .withHint("Write a removed block for each of its parts; skep state list shows them.")));
+                                "Removed block does not refer to a resource",
+                                each.from() + " (" + each.place() + ") is not a resource itself, so the resources that it defines would still be destroyed.")
+                        .withHint("Write a removed block for each of its resources. Run `skep state list` to see them.")));
         topology.directions().imports().forEach((address, each) -> {
             if (!topology.resources().containsKey(address)) {
                 problems.add(Diagnostic.error(
-                                "Imported and not asked for",
-                                "\"" + each.id() + "\" is to become " + address + " (" + each.place()
-                                        + "), but the topology has no such resource.")
-                        .withHint("Write its block, as it is to be."));
+                                "Import target is not declared",
+                                "Cannot import \"" + each.id() + "\" as " + address + " (" + each.place() + "), because the topology declares no such resource.")
+                        .withHint("Add a block with the resource's desired configuration."));
             }
         });
         return problems;
@@ -246,7 +244,7 @@ public final class Planner {
     }
 
     private static Diagnostic circular(List<Address> circle, SortedMap<Address, Resource> wanted) {
-        String path = circle.stream().map(Address::toString).collect(Collectors.joining(" needs "));
+        String path = circle.stream().map(Address::toString).collect(Collectors.joining(" depends on "));
         String places = circle.stream()
                 .distinct()
                 .map(each -> Optional.ofNullable(wanted.get(each))
@@ -254,8 +252,8 @@ public final class Planner {
                         .orElse(""))
                 .filter(place -> !place.isEmpty())
                 .collect(Collectors.joining(", "));
-        return Diagnostic.error("Resources need each other in a circle", path + " (" + places + ").")
-                .withHint("Take one of these references or depends_on out.");
+        return Diagnostic.error("Dependency cycle", path + " (" + places + ").")
+                .withHint("Remove one of these references or depends_on entries.");
     }
 
     private static Diagnostic stuck(DefaultStepGraph web, List<StepGraph.Node> ordered) {
@@ -266,8 +264,8 @@ public final class Planner {
                 .map(StepGraph.Node::id)
                 .collect(Collectors.joining(", "));
         return Diagnostic.error(
-                        "Steps wait for each other in a circle", "None of these could ever begin: " + waiting + ".")
-                .withHint("Make the change in two applies: first remove, then add.");
+                        "Cycle in the order of steps", "These steps can never start: " + waiting + ".")
+                .withHint("Split the change into two applies: first remove, then add.");
     }
 
     private SortedMap<Address, String> fingerprints(PlanInputs situation, SortedSet<Address> selected) {
@@ -284,7 +282,10 @@ public final class Planner {
         return outputs;
     }
 
-    /** Where the options name nothing, everything is selected and need not be copied. */
+    /**
+     * Filters a map to the selected resources. Without {@code -target} or {@code -exclude}, everything is selected and
+     * no copy is needed.
+     */
     private static <V> SortedMap<Address, V> chosen(
             SortedMap<Address, V> all, SortedSet<Address> selected, PlanOptions options) {
         return options.narrowed() ? only(all, selected) : all;

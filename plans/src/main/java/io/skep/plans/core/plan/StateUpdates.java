@@ -18,10 +18,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** What apply writes down before its first step: what is taken up, and what was seen where only that is asked for. */
+/**
+ * Builds the journal entries that apply writes before its first step: imports, deposed instances and the results of a
+ * refresh-only plan.
+ */
 record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
 
-    /** What is taken up, each under the change the plan makes of it. */
+    /** Returns an entry for each import, marked as pending if the plan also changes the resource. */
     List<JournalEntry> imports(SortedMap<Address, Change> changes) {
         List<JournalEntry> notes = new ArrayList<>();
         situation.wanted().forEach((address, resource) -> {
@@ -39,7 +42,10 @@ record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
         return notes;
     }
 
-    /** The old ones whose new ones are made before they are removed: what stands on them stands on their new address. */
+    /**
+     * Returns the entries that depose the old instances of create-before-destroy replacements. Their dependents then
+     * refer to the deposed address.
+     */
     List<JournalEntry> setAside(SortedMap<Address, Change> changes) {
         List<JournalEntry> notes = new ArrayList<>();
         changes.forEach((address, change) -> {
@@ -51,7 +57,10 @@ record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
         return notes;
     }
 
-    /** One that is ours by its marks alone has no record that could be moved. */
+    /**
+     * Returns an entry for a resource that was found only by its labels, which must be in the state before it can be
+     * deposed.
+     */
     private Optional<JournalEntry> found(Address address, Change.Replace replace) {
         return situation
                 .wanted(address)
@@ -61,7 +70,7 @@ record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
                         ResourceState.settled(address, replace.before(), situation.outputs(address), resource.needs())));
     }
 
-    /** What is taken up as it is. */
+    /** Returns an entry for each import, with its observed values as the spec. */
     List<JournalEntry> importsAsSeen() {
         List<JournalEntry> notes = new ArrayList<>();
         situation.wanted().forEach((address, resource) -> {
@@ -82,7 +91,7 @@ record StateUpdates(PlanInputs situation, SortedSet<Address> selected) {
         return ObservedOverlay.over(resource.spec(), differences, values, false);
     }
 
-    /** What was seen of everything recorded, where it is not as recorded. */
+    /** Returns an entry for each stored resource whose observed state differs from the stored one. */
     List<JournalEntry> refreshed(List<Change> drift) {
         Map<Address, List<Difference>> differences = new HashMap<>();
         drift.forEach(change -> differences.put(

@@ -24,9 +24,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Lays out the steps of all changes and the order that follows from needs: the steps of a resource one after the other; making after what
- * is needed was made; removing before what was needed is removed; letting go of what is no longer needed before that is removed; and making
- * way before what is needed is changed, where a kind asks for that.
+ * Builds the graph of the steps of all changes, with the edges that follow from dependencies:
+ *
+ * <ul>
+ * <li>The steps of one resource run in sequence.
+ * <li>A resource is created or updated after its dependencies, and destroyed before them.
+ * <li>A resource that drops a dependency is updated before that dependency is destroyed.
+ * <li>Steps that a type requests ahead of a dependency's change run before that change.
+ * </ul>
  */
 final class StepGraphBuilder {
     private final PlanInputs situation;
@@ -39,7 +44,7 @@ final class StepGraphBuilder {
     private final List<Way> ways = new ArrayList<>();
     private final Map<String, ResourceStatus> doing = new HashMap<>();
 
-    /** Acts that come before something that is needed is changed. */
+    /** Steps that must run before a dependency is changed. */
     private record Way(Address need, List<Node> nodes) {}
 
     StepGraphBuilder(PlanInputs situation, SortedMap<Address, Change> changes, PlanContext planned) {
@@ -48,7 +53,7 @@ final class StepGraphBuilder {
         this.planned = planned;
     }
 
-    /** Adds the steps and their order. */
+    /** Adds all steps and edges, and returns the graph. */
     DefaultStepGraph lay() {
         changes.values().forEach(this::addSteps);
         changes.keySet().forEach(this::orderByNeeds);
@@ -57,7 +62,7 @@ final class StepGraphBuilder {
         return web;
     }
 
-    /** Turns nodes into what a plan keeps. */
+    /** Converts graph nodes to the form that a plan stores. */
     List<PlannedStep> planned(List<Node> ordered) {
         return ordered.stream()
                 .map(node -> new PlannedStep(
@@ -100,7 +105,7 @@ final class StepGraphBuilder {
                 removing.put(address, chain(former, ofFormer(former, replace.before()), ResourceStatus.REMOVING));
             }
             case Change.Replace replace -> {
-                Change delete = new Change.Delete(address, replace.before(), "it is made anew");
+                Change delete = new Change.Delete(address, replace.before(), "it is being replaced");
                 removing.put(address, chain(address, type(address).steps(delete, planned), ResourceStatus.REMOVING));
                 Change create = new Change.Create(address, replace.after(), false);
                 making.put(address, chain(address, noted(create), ResourceStatus.MAKING));
@@ -120,7 +125,7 @@ final class StepGraphBuilder {
         }
     }
 
-    /** The steps that remove an old one while the new one has its address. */
+    /** Returns the steps that destroy a deposed instance. */
     private List<Step> ofFormer(Address former, Entries before) {
         Address current = former.current();
         List<Step> steps = type(current).steps(Change.Delete.ofFormer(current, before), planned);
@@ -129,7 +134,7 @@ final class StepGraphBuilder {
                 : steps.stream().<Step>map(step -> new DeposedStep(former, step)).toList();
     }
 
-    /** The steps of a change; where there are none, recording is the step. */
+    /** Returns the steps of a change, or a single {@link StateOnlyStep} if the type needs none. */
     private List<Step> noted(Change change) {
         List<Step> steps = type(change.address()).steps(change, planned);
         return steps.isEmpty() ? List.of(new StateOnlyStep(change.address(), change instanceof Change.Delete)) : steps;
@@ -142,7 +147,7 @@ final class StepGraphBuilder {
         Node previous = number > 0 ? earlier.getLast() : null;
         for (Step step : steps) {
             if (!step.address().equals(address)) {
-                throw new IllegalStateException("a step of " + address + " says it is one of " + step.address());
+                throw new IllegalStateException("a step planned for " + address + " has the address " + step.address());
             }
             number++;
             Step inner = step instanceof DeposedStep former ? former.step() : step;
@@ -181,7 +186,7 @@ final class StepGraphBuilder {
         }
     }
 
-    /** An old one goes once the new one is there. */
+    /** Orders the destruction of deposed instances after the creation of their replacement. */
     private void orderFormers(Address address) {
         List<Node> make = making.getOrDefault(address, List.of());
         if (createdFirst(address)) {
@@ -197,12 +202,18 @@ final class StepGraphBuilder {
         return planned.change(address) instanceof Change.Replace replace && replace.createFirst();
     }
 
-    /** Whether it goes on while this is made anew, and so does not wait for the new one. */
+    /**
+     * Returns whether a resource survives the replacement of this dependency, and so does not wait for the new
+     * instance.
+     */
     private boolean outlives(Address address, Address need) {
         return standing(address) && planned.change(need) instanceof Change.Replace replace && !replace.createFirst();
     }
 
-    /** Whether it is there and stays there, changed: it still holds what it needed before. */
+    /**
+     * Returns whether a resource exists and is changed in place, which means that it still uses its previous
+     * dependencies.
+     */
     private boolean standing(Address address) {
         return switch (planned.change(address)) {
             case Change.Update _ -> true;
@@ -211,7 +222,7 @@ final class StepGraphBuilder {
         };
     }
 
-    /** The first of one chain comes after the last of another. */
+    /** Orders the first step of one chain after the last step of another. */
     private void link(List<Node> later, List<Node> earlier) {
         if (!later.isEmpty() && !earlier.isEmpty()) {
             web.link(later.getFirst(), earlier.getLast());

@@ -16,8 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The resources that a plan is about. With targets: they, what they need, and what has to go before something of them can go. With
- * exclusions: all but these, what needs them, and what they hold in place.
+ * Selects the resources that a plan covers.
+ *
+ * <p>With {@code -target}, these are the targets, their dependencies, and the dependents that must be destroyed before
+ * any of those can be. With {@code -exclude}, they are all resources except the excluded ones, their dependents, and
+ * any of their dependencies that would otherwise be destroyed.
  */
 final class TargetSelection {
     private final PlanInputs situation;
@@ -40,7 +43,10 @@ final class TargetSelection {
         dependents.computeIfAbsent(need, _ -> new TreeSet<>()).add(address);
     }
 
-    /** Everything, where nothing is named. A name that names nothing is an error. */
+    /**
+     * Returns the selected resources, which are all of them if the options name none. Reports an error for a pattern
+     * that matches nothing.
+     */
     static SortedSet<Address> of(PlanInputs situation, SortedMap<Address, Change> changes, Diagnostics problems) {
         SortedSet<Address> all = situation.addresses();
         PlanOptions options = situation.options();
@@ -49,7 +55,7 @@ final class TargetSelection {
         SortedSet<Address> selected = all;
         if (!options.targets().isEmpty() && !options.excludes().isEmpty()) {
             problems.add(Diagnostic.error(
-                    "Both target and exclude", "A plan is of some resources or of all but some, not of both."));
+                    "Incompatible -target and -exclude options", "-target cannot be combined with -exclude. Use only one of them."));
         } else if (!options.targets().isEmpty()) {
             selected = new TargetSelection(situation, changes).closure(targets);
         } else if (!options.excludes().isEmpty()) {
@@ -63,8 +69,8 @@ final class TargetSelection {
         for (Address each : replaced) {
             if (!selected.contains(each)) {
                 problems.add(Diagnostic.error(
-                        "Replaced and left out",
-                        each + " is to be made anew by -replace, and -target or -exclude leaves it out."));
+                        "Resource to replace is not in the plan",
+                        "-replace names " + each + ", but -target or -exclude leaves it out of the plan."));
             }
         }
     }
@@ -86,7 +92,7 @@ final class TargetSelection {
         return selected;
     }
 
-    /** What is left out keeps what it stands on: that may be changed, but does not go. */
+    /** Selects everything but the excluded resources. Their dependencies may still be updated, but not destroyed. */
     private SortedSet<Address> allBut(Collection<Address> excluded) {
         Deque<Address> open = new ArrayDeque<>(excluded);
         TreeSet<Address> left = new TreeSet<>();

@@ -1,4 +1,7 @@
-/** From wanted, recorded and seen to a plan: changes for eyes, ordered steps for hands. */
+/**
+ * Computes a plan from the desired, stored and observed state: the changes that the user reviews and the ordered steps
+ * that apply runs.
+ */
 @NullMarked
 package io.skep.plans.core.plan;
 

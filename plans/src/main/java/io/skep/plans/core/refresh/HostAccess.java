@@ -13,14 +13,14 @@ import io.skep.plans.resource.Observed;
 import java.util.TreeMap;
 
 /**
- * The way to hosts as they are recorded, without a look at all of them before: for commands that ask little and want it at once. Safe for
- * any thread.
+ * Connects to hosts using only the stored state, without a refresh. Meant for commands that need little and must
+ * respond quickly. Thread-safe.
  *
- * @param window on what is recorded, which is believed to be there
+ * @param window a context that assumes that every resource in the state exists
  */
 public record HostAccess(OperationContext setting, ReadContext window) {
 
-    /** The way to what a state records. */
+    /** Creates access to the hosts in a state. */
     public static HostAccess of(OperationContext setting, State state) {
         ResourceOutputs facts = new ResourceOutputs();
         TreeMap<Address, Observed> believed = new TreeMap<>();
@@ -31,7 +31,7 @@ public record HostAccess(OperationContext setting, ReadContext window) {
         return new HostAccess(setting, new RefreshView(setting, state.ownership(state.topology()), facts, believed));
     }
 
-    /** A host on which something is to be run; one that does not answer at once is not waited for. */
+    /** Returns a connection on which to run commands. Fails instead of waiting if the host does not respond. */
     public Connection connect(Address host) throws RemoteException, InterruptedException {
         window.look(host);
         DeferredValues resolution = new DeferredValues(setting.resolving(), window::outputs);

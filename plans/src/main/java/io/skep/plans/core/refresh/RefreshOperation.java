@@ -12,7 +12,7 @@ import io.skep.plans.core.state.State;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** How it stands with all that is recorded: everything is looked at, nothing is planned, nothing is written, no lock is taken. */
+/** Reads the current state of every resource in the state. Does not plan, write or take the lock. */
 public final class RefreshOperation {
     private final OperationContext setting;
 
@@ -20,7 +20,7 @@ public final class RefreshOperation {
         this.setting = setting;
     }
 
-    /** Tells it. What cannot be reached is seen as such; nothing fails for it. */
+    /** Runs the refresh. An unreachable resource is reported as such and does not cause a failure. */
     public RefreshResult tell(State state) throws InterruptedException {
         Refresher looker = new Refresher(setting);
         Looked looked = looker.look(state, new TreeMap<>(), state.topology());

@@ -16,8 +16,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Hands out the looks of a round, each once and after those it needs; earlier in the order goes first. Whoever ends a look takes the next
- * one itself, and others are woken only for what is ready beyond that: a chain of thousands wakes nobody. For one round.
+ * Schedules the reads of one refresh: each resource is read once, after its dependencies, and earlier ones in the order
+ * go first. A worker that finishes a read takes the next one itself and wakes other workers only for additional ready
+ * reads, so a chain of thousands wakes none. An instance can be used only once.
  */
 final class RefreshQueue {
     private final List<Address> order;
@@ -31,7 +32,7 @@ final class RefreshQueue {
     private final PriorityQueue<Integer> ready = new PriorityQueue<>();
     private int untaken;
 
-    /** Only a need that is earlier in the order counts, so that a circle holds nothing up. */
+    /** Creates the queue. Only dependencies that come earlier in the order count, so a cycle cannot block it. */
     RefreshQueue(List<Address> order, Map<Address, SortedSet<Address>> needs) {
         this.order = order;
         this.waitsFor = new int[order.size()];
@@ -55,8 +56,9 @@ final class RefreshQueue {
     }
 
     /**
-     * Does all looks, so many at once, and returns when they have ended. When it is interrupted, those under way are too and no other
-     * begins. A look that throws is a bug: it ends the round with an IllegalStateException that names it.
+     * Runs all reads with the given parallelism and waits for them to finish. If the caller is interrupted, running
+     * reads are interrupted and no more start. A read that throws is a bug, and ends the refresh with an {@link
+     * IllegalStateException} that names the resource.
      */
     void lookAtAll(int atOnce, Consumer<Address> look) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
@@ -85,12 +87,12 @@ final class RefreshQueue {
                 ended(next.getAsInt());
             } catch (RuntimeException | Error bug) {
                 stop();
-                bugs.add(new IllegalStateException("the look at " + address + " ended without an answer", bug));
+                bugs.add(new IllegalStateException("refreshing " + address + " produced no result", bug));
             }
         }
     }
 
-    /** No further look begins. */
+    /** Prevents any more reads from starting. */
     private void stop() {
         lock.lock();
         try {
@@ -104,7 +106,7 @@ final class RefreshQueue {
     private OptionalInt take() {
         lock.lock();
         try {
-            // An interrupt that the last look left behind is not meant for the next: who wants an end stops first.
+            // Clear any interrupt that the previous read left set. Cancellation calls stop() first, so it is not lost.
             Thread.interrupted();
             while (untaken > 0 && ready.isEmpty()) {
                 changed.awaitUninterruptibly();

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What a look at everything that is recorded found.
+ * The result of refreshing every resource in the state.
  *
- * @param seen of each recorded resource
- * @param drift how the world differs from the record: an update from the recorded to the seen values, or a delete
- * @param window through which more can be looked at
+ * @param seen the observed state of each resource
+ * @param drift the differences from the stored state, each an update from the stored to the observed values or a delete
+ * @param window a context for further reads
  */
 public record RefreshResult(SortedMap<Address, Observed> seen, List<Change> drift, ReadContext window) {
     public RefreshResult {

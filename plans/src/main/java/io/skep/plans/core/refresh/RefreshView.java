@@ -23,7 +23,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 
-/** The window of one run: what was seen so far, and what is known. Safe for any thread where its maps are. */
+/**
+ * The {@link ReadContext} of one run, backed by the observations and outputs collected so far. Thread-safe if the given
+ * map is.
+ */
 public record RefreshView(
         OperationContext setting,
         Ownership ownership,
@@ -85,7 +88,7 @@ public record RefreshView(
     @Override
     public ReadOnlyConnection look(Address host) throws RemoteException, InterruptedException {
         if (seen(host).stopped()) {
-            throw new RemoteException(host.label() + " is stopped, or has lost its address", true);
+            throw new RemoteException(host.label() + " is stopped or has lost its address", true);
         }
         return setting.hosts().look(host, route(host, resolution()));
     }

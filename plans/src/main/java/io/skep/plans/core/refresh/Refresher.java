@@ -30,20 +30,21 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Looks at everything that is wanted or recorded, several at once, each after what it needs. Never changes anything. A look that fails in
- * an unforeseen way counts as unreachable, never as absent.
+ * Reads every resource in the topology or the state, concurrently and in dependency order. Never changes anything. A
+ * read that fails unexpectedly counts as unreachable, never as absent.
  */
 public final class Refresher {
     private final OperationContext setting;
 
     /**
-     * What a round of looks found.
+     * The observations and outputs that one refresh collected.
      *
-     * @param pinned what is wanted, as exactly as it could be found out; nothing of what stays as written
+     * @param pinned the desired attributes that were resolved to exact values; has no entry for a resource that stays
+     *     as configured
      */
     public record Looked(SortedMap<Address, Observed> seen, ResourceOutputs facts, SortedMap<Address, PinnedSpec> pinned) {
 
-        /** What was found under one address is known by another from now on. */
+        /** Moves the observation and outputs of a resource to another address. */
         public void move(Address from, Address to) {
             facts.learn(to, facts.of(from));
             facts.forget(from);
@@ -56,17 +57,19 @@ public final class Refresher {
         this.setting = setting;
     }
 
-    /** Looks, and returns when every look has ended. When it is interrupted, the looks are too. Fails with UserError, before it looks, where
-     * the topology has another name than the state. */
+    /**
+     * Reads all resources and waits for the reads to finish. Interrupting the caller interrupts the reads. Throws
+     * {@code UserError} before reading anything if the topology's name differs from the state's.
+     */
     public Looked look(State state, SortedMap<Address, Resource> wanted, String topology) throws InterruptedException {
         return new Round(state, wanted, state.ownership(topology), new TreeMap<>(), true, false).look();
     }
 
     /**
-     * The same for a plan: some resources are to be taken up, and what is wanted is to be said as exactly as it can be.
+     * Refreshes for a plan: also reads the resources to import, and pins desired attributes to exact values.
      *
-     * @param imports what the types call them, by the addresses they are to have
-     * @param looks whether to look at what is recorded; else the record is believed
+     * @param imports the import IDs, keyed by target address
+     * @param looks whether to read the resources that are in the state; if not, their stored values are trusted
      */
     public Looked look(
             State state,
@@ -78,7 +81,7 @@ public final class Refresher {
         return new Round(state, wanted, state.ownership(topology), imports, looks, true).look();
     }
 
-    /** Through which more can be looked at after a round, as what was seen and learned then stands. */
+    /** Returns a context for further reads, based on the results of a refresh. */
     public ReadContext window(State state, Looked looked) {
         return new RefreshView(setting, state.ownership(state.topology()), looked.facts(), looked.seen());
     }
@@ -127,35 +130,38 @@ public final class Refresher {
             return new Looked(answers(needs.keySet()), facts, new TreeMap<>(pinned));
         }
 
-        /** In one thread and always in the same order: a simulated fleet lives on that. */
+        /** Reads on the calling thread in a fixed order, which keeps a simulated fleet deterministic. */
         private void inTurn(List<Address> order) throws InterruptedException {
             for (Address address : order) {
                 if (!lookAt(address) || Thread.interrupted()) {
-                    throw new InterruptedException("the looks were broken off");
+                    throw new InterruptedException("the refresh was interrupted");
                 }
             }
         }
 
-        /** Without an answer, a resource would pass for absent and be made a second time. */
+        /**
+         * Returns the observation of every address. Throws if one is missing, because that resource would be treated as
+         * absent and created twice.
+         */
         private SortedMap<Address, Observed> answers(Set<Address> asked) {
             TreeMap<Address, Observed> answers = new TreeMap<>();
             for (Address address : asked) {
                 Observed found = seen.get(address);
                 if (found == null) {
-                    throw new IllegalStateException("the look at " + address + " ended without an answer");
+                    throw new IllegalStateException("refreshing " + address + " produced no result");
                 }
                 answers.put(address, found);
             }
             return answers;
         }
 
-        /** Whether it came to its end. */
+        /** Reads one resource and stores the result. Returns false if the read was interrupted. */
         private boolean lookAt(Address address) {
             try {
                 note(address, timed(address));
                 return true;
             } catch (InterruptedException stopped) {
-                note(address, new Observed.Unreachable("the look at it was broken off"));
+                note(address, new Observed.Unreachable("the refresh was interrupted"));
                 return false;
             }
         }
@@ -172,7 +178,7 @@ public final class Refresher {
                 }
                 return found;
             } catch (RuntimeException | Error failed) {
-                return new Observed.Unreachable("the look at " + address + " failed: " + FailureMessage.of(failed));
+                return new Observed.Unreachable("refreshing " + address + " failed: " + FailureMessage.of(failed));
             } finally {
                 setting.listener()
                         .on(new Event.LookEnded(
@@ -192,7 +198,7 @@ public final class Refresher {
                     ? type.look(sight, target)
                     : type.adopt(sight, target, id)
                             .orElseGet(() ->
-                                    new Observed.Foreign("things of the kind " + type.kind() + " cannot be imported"));
+                                    new Observed.Foreign("resources of type " + type.kind() + " do not support import"));
         }
 
         private void pin(Resource resource, RefreshTarget target, Observed found) throws InterruptedException {

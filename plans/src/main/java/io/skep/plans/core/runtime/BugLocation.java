@@ -3,13 +3,16 @@ package io.skep.plans.core.runtime;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Where in skep a fault was met, for whoever mends it. */
+/** Formats where in skep's code an unexpected exception was thrown, for a bug report. */
 public final class BugLocation {
     private static final int FRAMES = 4;
 
     private BugLocation() {}
 
-    /** {@code  (at Class.method:line, called from ...)}: the innermost of skep's own frames; empty where there is none. */
+    /**
+     * Returns the innermost of skep's own stack frames as {@code  (at Class.method:line, called from ...)}, or an empty
+     * string if there are none.
+     */
     public static String place(RuntimeException bug) {
         return Arrays.stream(bug.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith("io.skep."))

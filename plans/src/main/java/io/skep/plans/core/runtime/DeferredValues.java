@@ -21,25 +21,28 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Replaces later and secret values, however deep, by what they are. Safe for any thread. */
+/** Resolves unknown and secret values, at any depth of nesting. Thread-safe. */
 public final class DeferredValues {
     private final ValueResolver resolving;
     private final Function<Address, Entries> outputs;
     private final Consumer<Value> revealed;
 
-    /** Resolves from these newest outputs; {@link Entries#NONE} for a resource that has none. */
+    /**
+     * Creates an instance that resolves against {@code outputs}, which returns a resource's latest outputs or {@link
+     * Entries#NONE}.
+     */
     public DeferredValues(ValueResolver resolving, Function<Address, Entries> outputs) {
         this(resolving, outputs, _ -> {});
     }
 
-    /** The same, telling of every secret it turns into clear. */
+    /** Creates an instance that also passes every secret that it reveals to {@code onReveal}. */
     public DeferredValues(ValueResolver resolving, Function<Address, Entries> outputs, Consumer<Value> revealed) {
         this.resolving = resolving;
         this.outputs = outputs;
         this.revealed = revealed;
     }
 
-    /** The same with every later value that can be computed already; the others stay, and secrets stay secrets. */
+    /** Resolves every unknown value that can already be computed. The others stay unknown, and secrets stay secret. */
     public Value known(Value value) {
         return switch (value) {
             case Later(Value.Source source, var _) ->
@@ -50,17 +53,17 @@ public final class DeferredValues {
         };
     }
 
-    /** The same for entries. */
+    /** Applies {@link #known(Value)} to each entry. */
     public Entries known(Entries entries) {
         return mapped(entries, this::known);
     }
 
-    /** The same with everything in clear. A later value that does not exist yet is a {@link UserError}. */
+    /** Resolves every value and reveals every secret. Throws {@link UserError} if a value cannot be computed yet. */
     public Entries clear(Entries entries) {
         return mapped(entries, this::clear);
     }
 
-    /** The same for one value. */
+    /** Resolves and reveals a single value, like {@link #clear(Entries)}. */
     public Value clear(Value value) {
         return switch (value) {
             case Later(Value.Source source, var _) -> clear(computed(source));
@@ -70,7 +73,7 @@ public final class DeferredValues {
         };
     }
 
-    /** The value behind a mask; empty while it cannot be computed. */
+    /** Returns the value behind a masked secret, or empty if it cannot be computed yet. */
     Optional<Value> find(Masked masked) {
         return resolving.resolve(masked.source(), this::output);
     }
@@ -84,8 +87,7 @@ public final class DeferredValues {
     private Value computed(Value.Source source) {
         return resolving
                 .resolve(source, this::output)
-                .orElseThrow(() -> new UserError("The value of " + source.expression()
-                        + " is not known: what it refers to has no such output. Run plan and apply again."));
+                .orElseThrow(() -> new UserError("The value of " + source.expression() + " is unknown, because the resource that it refers to has no such output." + " Run `skep plan` and `skep apply` again."));
     }
 
     private Optional<Value> output(Origin origin) {
@@ -106,7 +108,10 @@ public final class DeferredValues {
         };
     }
 
-    /** Most values hold nothing that waits or is secret: they are not copied. */
+    /**
+     * Applies a function to each entry. Avoids a copy if nothing changes, because most entries hold no unknown or
+     * secret values.
+     */
     private static Entries mapped(Entries entries, UnaryOperator<Value> each) {
         if (entries.entries().isEmpty()) {
             return entries;

@@ -4,30 +4,30 @@ import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import java.time.Duration;
 
-/** What happens while skep looks and works, for whoever shows it. Holds no secret. */
+/** A progress event of a refresh or an apply, for display. Events never contain secrets. */
 public sealed interface Event {
 
-    /** A look at a resource began. */
+    /** skep started to read a resource. */
     record LookStarted(Address address) implements Event {}
 
-    /** A look at a resource ended. */
+    /** skep finished reading a resource. */
     record LookEnded(Address address, Duration took) implements Event {}
 
-    /** A step began. */
+    /** A step started. */
     record StepStarted(String id, Step step) implements Event {}
 
-    /** A step has something to tell. */
+    /** A step reported a line of progress. */
     record StepLine(String id, Step step, String line) implements Event {}
 
-    /** A step is done. */
+    /** A step completed successfully. */
     record StepDone(String id, Step step, Duration took) implements Event {}
 
-    /** A step failed; {@code error} is for people. */
+    /** A step failed. {@code error} is a message for the user. */
     record StepFailed(String id, Step step, String error, Duration took) implements Event {}
 
-    /** A resource has reached what was planned for it; {@code sign} is its change's. */
+    /** The planned change to a resource is complete. {@code symbol} is the symbol of that change. */
     record Settled(Address address, String sign) implements Event {}
 
-    /** The user asked to stop: running steps are finished, no new one is begun. */
+    /** The user requested a stop. The running steps finish, and no new step starts. */
     record Stopping(int running) implements Event {}
 }

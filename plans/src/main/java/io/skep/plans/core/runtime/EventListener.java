@@ -1,6 +1,6 @@
 package io.skep.plans.core.runtime;
 
-/** Told of events as they happen, by any thread; returns quickly and never throws. */
+/** Receives events as they happen, on any thread. Implementations must return quickly and never throw. */
 @FunctionalInterface
 public interface EventListener {
 

@@ -15,16 +15,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Everything an operation works with; made once, by the composition root.
+ * The dependencies and settings that every operation needs. Created once, by the composition root.
  *
- * @param folder of the topology
- * @param ownFolder skep's own files for it
- * @param rules promises about order, in the order in which they are asked
- * @param logins what this machine keeps of them
- * @param environment the variables that skep was started with, by name
- * @param lineages gives a new UUID for a state that begins
- * @param parallelism how many looks or steps may be under way at once
- * @param patience how long to wait for the lock
+ * @param folder the topology's directory
+ * @param ownFolder the directory for skep's own files for this topology
+ * @param rules the order rules, in the order in which they are applied
+ * @param logins the registry credentials stored on this machine
+ * @param environment looks up the environment variables with which skep was started
+ * @param lineages generates the UUID of a new state
+ * @param parallelism the maximum number of concurrent reads or steps
+ * @param patience how long to wait for the state lock
  */
 public record OperationContext(
         Path folder,
@@ -45,7 +45,7 @@ public record OperationContext(
         rules = List.copyOf(rules);
     }
 
-    /** The same with another state, and another folder for what skep keeps beside it. */
+    /** Returns a copy with another state store and data directory. */
     public OperationContext keptIn(StateStore other, Path otherFolder) {
         return new OperationContext(
                 folder,

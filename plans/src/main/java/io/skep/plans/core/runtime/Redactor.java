@@ -12,19 +12,22 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Keeps secrets that steps got in clear out of whatever comes back from them: outputs, errors, lines. Very short texts are not looked
- * for, since they occur in ordinary words. Safe for any thread.
+ * Removes the secrets that were revealed to steps from everything that the steps return: outputs, errors and progress
+ * lines. Very short secrets are not redacted, because they also occur in ordinary words. Thread-safe.
  */
 public final class Redactor {
     private static final int SHORTEST = 4;
     private static final int SHORTEST_LINE = 8;
     private static final String COVER = "(sensitive value)";
 
-    /** Longest first, so that a secret within another one does not leave the rest of the other in clear. */
+    /**
+     * Sorted longest first, so that redacting a secret contained in another does not leave the rest of the longer one
+     * visible.
+     */
     private final NavigableSet<String> secrets = new ConcurrentSkipListSet<>(
             Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
-    /** From now on, what this holds is covered. */
+    /** Registers every string in a value as a secret to redact. */
     public void learn(Value secret) {
         switch (secret) {
             case Text(String text) -> learn(text);
@@ -36,7 +39,10 @@ public final class Redactor {
         }
     }
 
-    /** Covers every secret within a value. One that cannot be computed yet has not reached any host. */
+    /**
+     * Registers only the secrets within a value. A secret that cannot be computed yet is skipped, because it has not
+     * reached any host.
+     */
     public void learnSecretsIn(Value value, DeferredValues resolution) {
         switch (value) {
             case Items(var items) -> items.forEach(item -> learnSecretsIn(item, resolution));
@@ -51,11 +57,11 @@ public final class Redactor {
         if (text.length() >= SHORTEST) {
             secrets.add(text);
         }
-        // Output comes line by line, so that a key of many lines would never be found whole.
+        // Output arrives line by line, so a multi-line key would never match as a whole.
         text.lines().filter(line -> line.length() >= SHORTEST_LINE).forEach(secrets::add);
     }
 
-    /** The text with every secret in it covered. */
+    /** Returns the text with every registered secret replaced by a placeholder. */
     public String covered(String text) {
         String covered = text;
         for (String secret : secrets) {
@@ -64,7 +70,7 @@ public final class Redactor {
         return covered;
     }
 
-    /** The entries with every secret in them covered. */
+    /** Returns the entries with every registered secret replaced by a placeholder. */
     public Entries covered(Entries entries) {
         if (secrets.isEmpty()) {
             return entries;

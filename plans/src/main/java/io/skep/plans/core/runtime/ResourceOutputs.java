@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** The newest outputs of every resource that is recorded, begun or seen. Safe for any thread. */
+/** Tracks the latest outputs of every resource that is in the state, in progress or observed. Thread-safe. */
 public final class ResourceOutputs {
     private final ConcurrentSkipListMap<Address, Entries> outputs = new ConcurrentSkipListMap<>();
-    /** Guarded by this: answers to what was asked once, kept true from then on. */
+    /** The results of earlier queries, kept up to date as outputs change. Guarded by {@code this}. */
     private final Map<Trait, SortedSet<Address>> having = new TreeMap<>();
 
-    /** What resources are asked for: a kind, and a text under the name of an output. */
+    /** Selects the resources of a kind whose named output equals a given text. */
     private record Trait(String kind, String output, String text) implements Comparable<Trait> {
         boolean fits(Address address, Entries outputs) {
             return address.kind().equals(kind)
@@ -32,20 +32,23 @@ public final class ResourceOutputs {
         }
     }
 
-    /** The outputs of one resource; none where nothing is known. */
+    /** Returns the outputs of a resource, which are empty if nothing is known about it. */
     public Entries of(Address address) {
         return outputs.getOrDefault(address, Entries.NONE);
     }
 
     /**
-     * The outputs of each resource of a kind, as they are whenever one looks: a view, since a copy for each of thousands
-     * of nodes that ask for all of them would cost their square.
+     * Returns a live view of the outputs of every resource of a kind. A copy would take quadratic time when each of
+     * thousands of nodes requests all of them.
      */
     public SortedMap<Address, Entries> ofKind(String kind) {
         return Collections.unmodifiableSortedMap(outputs.subMap(Address.before(kind), Address.behind(kind)));
     }
 
-    /** The resources of a kind that have a text under the name of an output; asked again, it costs as much as the answer is long. */
+    /**
+     * Returns the resources of a kind whose named output equals {@code text}. Repeating a query takes time proportional
+     * to the size of its result.
+     */
     public synchronized SortedSet<Address> having(String kind, String output, String text) {
         Trait trait = new Trait(kind, output, text);
         SortedSet<Address> known = having.get(trait);
@@ -62,7 +65,7 @@ public final class ResourceOutputs {
         return new TreeSet<>(known);
     }
 
-    /** Adds what was learned of a resource to what is known of it; what is nothing now is forgotten. */
+    /** Merges new outputs into those of a resource. A null value removes an output. */
     public synchronized void learn(Address address, Entries more) {
         Entries now = of(address).learned(more);
         outputs.put(address, now);
@@ -75,7 +78,7 @@ public final class ResourceOutputs {
         });
     }
 
-    /** Nothing that was known of a resource holds any longer. */
+    /** Discards all outputs of a resource. */
     public synchronized void forget(Address address) {
         outputs.remove(address);
         having.values().forEach(addresses -> addresses.remove(address));

@@ -5,15 +5,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The user's wish to stop. After the first request no step begins and waiting ends; the second interrupts every step. Asked from
- * any thread, a signal handler's too.
+ * Counts the user's requests to stop. After the first request, no step starts and waits are interrupted; the second
+ * request interrupts every step. May be called from any thread, including a signal handler.
  */
 public final class StopSignal {
     private final Set<Thread> waiting = new HashSet<>();
     private int asked;
     private Runnable wake = () -> {};
 
-    /** Asks once more. */
+    /** Registers one more stop request. */
     public void ask() {
         Runnable told;
         synchronized (this) {
@@ -24,22 +24,25 @@ public final class StopSignal {
         told.run();
     }
 
-    /** How often it was asked. */
+    /** Returns the number of stop requests so far. */
     public synchronized int asked() {
         return asked;
     }
 
-    /** Whoever must act on it. */
+    /** Sets the callback that runs after each stop request. */
     public synchronized void wakes(Runnable acting) {
         wake = acting;
     }
 
-    /** Work that can be interrupted at any point without harm. */
+    /** Work that is safe to interrupt at any point. */
     public interface Wait<T> {
         T run() throws RemoteException, InterruptedException;
     }
 
-    /** Runs the wait, interrupting it at the first request to stop. No interrupt of this kind outlives the call: it would close the journal's file. */
+    /**
+     * Runs the task and interrupts it at the first stop request. The interrupt is cleared before returning, because it
+     * would otherwise close the journal's file channel.
+     */
     public <T> T interrupting(Wait<T> wait) throws RemoteException, InterruptedException {
         synchronized (this) {
             if (asked > 0) {

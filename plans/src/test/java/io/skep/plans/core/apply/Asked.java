@@ -13,7 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A topology of fake things, said in short: {@code new Asked().thing("net.a", "size", "big").needing("host.h")}. */
+/**
+ * Builds a topology of fake resources: {@code new FakeTopologyBuilder().resource("net.a", "size",
+ * "big").dependsOn("host.h")}.
+ */
 public final class Asked {
     private final SortedMap<Address, Resource> resources = new TreeMap<>();
     private final SortedMap<Address, Lifecycle> lifecycles = new TreeMap<>();
@@ -47,7 +50,7 @@ public final class Asked {
         return this;
     }
 
-    /** The last thing is made before the old one is removed. */
+    /** Sets {@code create_before_destroy} on the most recently added resource. */
     public Asked createdFirst() {
         lifecycles.put(
                 last.address(),

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Plan and apply against the fake fleet, with a real state in a folder. */
+/** Runs plan and apply against the fake fleet, with a real state in a directory. */
 public final class Bench {
     public static final ResourceTypes TYPES = new ResourceTypes(
             List.of(new FakeType("host"), new FakeType("net"), new FakeType("service"), new FakeType("node")));
@@ -108,7 +108,7 @@ public final class Bench {
         }
     }
 
-    /** Plan, apply, and see that all was done. */
+    /** Plans and applies the topology, and asserts that every step completed. */
     public ApplyResult apply(Asked asked) {
         ApplyResult outcome = apply(plan(asked));
         assertThat(outcome.failed()).isEmpty();
@@ -124,7 +124,7 @@ public final class Bench {
         return store().load().orElseThrow();
     }
 
-    /** {@code + service.redis}, without the no-ops. */
+    /** Returns each change other than a no-op as a line such as {@code + service.redis}. */
     public static List<String> signs(Plan plan) {
         return plan.changes().stream()
                 .filter(change -> !(change instanceof Change.NoOp))
@@ -132,7 +132,7 @@ public final class Bench {
                 .toList();
     }
 
-    /** {@code service.redis color}, for every difference of an update or replacement. */
+    /** Returns a line such as {@code service.redis color} for each difference of an update or replacement. */
     public static List<String> differences(List<Change> changes) {
         return changes.stream()
                 .flatMap(change -> switch (change) {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A store whose process dies at the n-th moment at which something is about to be, or was just, written. From then on nothing is written
- * any more, as after {@code kill -9}. Even moments are before a write, odd ones after it.
+ * Simulates a process that dies at the n-th crash point of its state store. Even points come just before a write and
+ * odd points just after one. Nothing is written afterward, as after {@code kill -9}.
  */
 final class Crash extends Error {
     private static final long serialVersionUID = 1L;

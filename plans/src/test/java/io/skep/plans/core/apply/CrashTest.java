@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wherever skep is killed, the next plan and apply reach the goal: nothing twice, nothing left behind, nothing to do afterwards. */
+/**
+ * Checks that, wherever skep is killed, the next plan and apply converge: nothing is created twice, nothing is
+ * orphaned, and the following plan is empty.
+ */
 class CrashTest {
     private static final Asked SMALL = new Asked()
             .thing("host.h", "size", "small")
@@ -54,27 +57,27 @@ class CrashTest {
     Path folder;
 
     @Test
-    void killed_at_every_moment_of_creating() throws Exception {
+    void converges_after_a_crash_at_any_point_of_a_create() throws Exception {
         killedAtEveryMoment(new Asked(), SMALL);
     }
 
     @Test
-    void killed_at_every_moment_of_updating() throws Exception {
+    void converges_after_a_crash_at_any_point_of_an_update() throws Exception {
         killedAtEveryMoment(SMALL, CHANGED);
     }
 
     @Test
-    void killed_at_every_moment_of_replacing() throws Exception {
+    void converges_after_a_crash_at_any_point_of_a_replacement() throws Exception {
         killedAtEveryMoment(SMALL, REPLACED);
     }
 
     @Test
-    void killed_at_every_moment_of_removing() throws Exception {
+    void converges_after_a_crash_at_any_point_of_a_destroy() throws Exception {
         killedAtEveryMoment(SMALL, new Asked());
     }
 
     @Test
-    void killed_while_creating_and_then_no_longer_wanted() throws Exception {
+    void destroys_partially_created_resources_that_were_removed_from_the_topology() throws Exception {
         int moment = 0;
         boolean died = true;
         while (died) {
@@ -114,13 +117,13 @@ class CrashTest {
             long serial = bench.state().serial();
             died = killed(bench, after, moment);
             assertThat(bench.state().serial()).isGreaterThanOrEqualTo(serial);
-            converges(bench, after, "killed at moment " + moment);
+            converges(bench, after, "killed at crash point " + moment);
             moment++;
         }
         assertThat(moment).isGreaterThan(12);
     }
 
-    /** Applies, dying at a moment; tells whether it came to that. */
+    /** Applies with a crash at the given point, and returns whether the point was reached. */
     private static boolean killed(Bench bench, Asked asked, int moment) {
         Plan plan = bench.plan(asked);
         bench.around = store -> Crash.at(moment, store);

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The new one is made before the old one is removed; killed at any moment, neither is lost and the goal is reached. */
+/**
+ * Tests create-before-destroy replacements. After a crash at any point, neither instance is lost and the next apply
+ * converges.
+ */
 class CreateFirstTest {
     @TempDir
     Path folder;
@@ -37,7 +40,7 @@ class CreateFirstTest {
     }
 
     @Test
-    void the_old_one_goes_once_nothing_stands_on_it() throws Exception {
+    void destroys_the_old_instance_after_its_dependents_are_updated() throws Exception {
         Bench bench = bench("order", 0);
         bench.apply(named("one", "red"));
 
@@ -51,7 +54,7 @@ class CreateFirstTest {
     }
 
     @Test
-    void a_plan_is_stale_once_the_old_one_changed() throws Exception {
+    void a_plan_is_stale_if_the_old_instance_changed() throws Exception {
         Bench bench = bench("stale", 0);
         bench.apply(named("one", "red"));
         Plan plan = bench.plan(named("two", "red"));
@@ -62,22 +65,22 @@ class CreateFirstTest {
     }
 
     @Test
-    void killed_at_every_moment_it_goes_on_to_the_new_one() throws Exception {
+    void finishes_the_replacement_after_a_crash_at_any_point() throws Exception {
         everyMoment("on", "two");
     }
 
     @Test
-    void killed_at_every_moment_it_goes_back_to_the_old_one() throws Exception {
+    void reverts_to_the_old_instance_after_a_crash_at_any_point() throws Exception {
         everyMoment("back", "one");
     }
 
     @Test
-    void killed_at_every_moment_it_goes_on_to_a_third_one() throws Exception {
+    void switches_to_a_third_instance_after_a_crash_at_any_point() throws Exception {
         everyMoment("third", "three");
     }
 
     @Test
-    void killed_at_every_moment_and_then_taken_down() throws Exception {
+    void destroys_both_instances_after_a_crash_at_any_point() throws Exception {
         int moment = 0;
         boolean died = true;
         while (died) {
@@ -85,7 +88,7 @@ class CreateFirstTest {
             bench.apply(named("one", "red"));
             died = killed(bench, named("two", "red"), moment++);
             bench.apply(new Asked());
-            assertThat(bench.fleet.things()).as("killed at moment " + moment).isEmpty();
+            assertThat(bench.fleet.things()).as("killed at crash point " + moment).isEmpty();
             assertThat(bench.state().resources()).isEmpty();
         }
         assertThat(moment).isGreaterThan(12);
@@ -118,7 +121,7 @@ class CreateFirstTest {
             Asked goal = named(next, "red");
             assertThat(bench.fleet.things().stream().map(Thing::address)).containsAnyOf("one", "two");
             assertThat(bench.apply(bench.plan(goal)).complete()).isTrue();
-            converged(bench, goal, next, "killed at moment " + moment);
+            converged(bench, goal, next, "killed at crash point " + moment);
             moment++;
         }
         assertThat(moment).isGreaterThan(12);

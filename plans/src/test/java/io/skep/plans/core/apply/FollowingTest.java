@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes that come of something else than a difference. */
+/** Tests changes that are caused by something other than a difference in the resource itself. */
 class FollowingTest {
 
     private static final PlanOptions GIVE_UP = new PlanOptions(List.of(), false, true);
@@ -27,7 +27,7 @@ class FollowingTest {
     }
 
     @Test
-    void what_follows_a_change_is_changed_by_the_same_plan_and_the_next_one_is_empty() {
+    void applies_an_induced_update_in_the_same_plan_as_its_cause() {
         bench.apply(asked("red"));
 
         Plan plan = bench.plan(asked("blue"));
@@ -40,7 +40,7 @@ class FollowingTest {
     }
 
     @Test
-    void what_cannot_be_reached_and_is_no_longer_asked_for_is_removed_and_the_reason_names_a_way_out() {
+    void plans_to_destroy_an_unreachable_removed_resource_and_suggests_forget_unreachable() {
         unreachable();
 
         assertThat(bench.plan(new Asked()).changes())
@@ -48,12 +48,12 @@ class FollowingTest {
                 .isInstanceOfSatisfying(
                         Change.Delete.class,
                         delete -> assertThat(delete.reason())
-                                .contains("it cannot be reached now: fleet: no route to service.a")
+                                .contains("it is currently unreachable: fleet: no route to service.a")
                                 .contains("-forget-unreachable"));
     }
 
     @Test
-    void what_is_given_up_is_forgotten_and_left_behind() {
+    void forget_unreachable_removes_the_resource_from_the_state_without_destroying_it() {
         unreachable();
 
         Plan plan = bench.plan(new Asked().topology(), GIVE_UP);
@@ -61,7 +61,7 @@ class FollowingTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         Change.Forget.class,
-                        forget -> assertThat(forget.reason()).startsWith("given up, for it cannot be reached:"));
+                        forget -> assertThat(forget.reason()).startsWith("it is unreachable and -forget-unreachable is set:"));
         assertThat(bench.apply(plan).complete()).isTrue();
 
         assertThat(bench.state().resources()).isEmpty();
@@ -69,7 +69,7 @@ class FollowingTest {
     }
 
     @Test
-    void what_can_be_reached_is_removed_even_where_one_would_give_up() {
+    void forget_unreachable_still_destroys_a_reachable_resource() {
         bench.apply(new Asked().thing("service.a"));
 
         Plan plan = bench.plan(new Asked().topology(), GIVE_UP);
@@ -77,7 +77,7 @@ class FollowingTest {
     }
 
     @Test
-    void what_is_wanted_is_never_given_up() {
+    void forget_unreachable_never_forgets_a_desired_resource() {
         unreachable();
 
         assertThat(bench.planning(new Asked().thing("service.a").topology(), GIVE_UP)

@@ -25,7 +25,7 @@ class JournalWriterTest {
     private final JournalWriter book = new JournalWriter(journal, NOTHING, "t");
 
     @Test
-    void what_is_entered_alone_is_written_alone_and_in_order() {
+    void writes_sequential_appends_separately_and_in_order() {
         journal.permits.release(2);
         book.enter(List.of(settled("a"), settled("b")));
         book.enter(List.of(settled("c")));
@@ -35,7 +35,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void what_many_threads_enter_during_a_write_takes_one_write_more() throws InterruptedException {
+    void batches_appends_that_arrive_during_a_write() throws InterruptedException {
         Thread first = entering("first");
         journal.writing.await();
         List<Thread> others = new ArrayList<>();
@@ -44,7 +44,7 @@ class JournalWriterTest {
         }
         waitingForTheirTurn(others);
         assertThat(book.state().resources())
-                .as("nothing counts that is not durable")
+                .as("the state reflects only durable entries")
                 .isEmpty();
 
         journal.permits.release(2);
@@ -58,12 +58,12 @@ class JournalWriterTest {
     }
 
     @Test
-    void what_may_be_entered_later_is_written_with_what_comes_next() {
+    void writes_queued_entries_with_the_next_append_or_flush() {
         journal.permits.release(2);
         book.enterLater(List.of(settled("a")));
         assertThat(journal.writes).isEmpty();
         assertThat(book.state().resources())
-                .as("nothing counts that is not durable")
+                .as("the state reflects only durable entries")
                 .isEmpty();
 
         book.enter(List.of(settled("b")));
@@ -76,7 +76,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void what_was_left_for_later_fails_with_the_journal() {
+    void flush_fails_if_the_journal_fails() {
         journal.full = true;
         journal.permits.release(2);
         book.enterLater(List.of(settled("a")));
@@ -85,7 +85,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void a_journal_that_failed_fails_all_that_wait_and_all_that_come_later() throws InterruptedException {
+    void a_write_failure_fails_waiting_and_later_appends() throws InterruptedException {
         journal.full = true;
         List<Throwable> failures = new ArrayList<>();
         Thread first = failing("first", failures);
@@ -103,7 +103,7 @@ class JournalWriterTest {
     }
 
     @Test
-    void after_a_journal_that_failed_nothing_is_left_for_later_and_nothing_is_settled() {
+    void rejects_enqueue_and_flush_after_a_write_failure() {
         journal.full = true;
         journal.permits.release(1);
         assertThatThrownBy(() -> book.enter(List.of(settled("a")))).isInstanceOf(JournalWriter.Broken.class);
@@ -138,7 +138,7 @@ class JournalWriterTest {
         return new Settled(ResourceState.settled(Address.of("thing", name), Entries.NONE, Entries.NONE, new TreeSet<>()));
     }
 
-    /** Writes when it is permitted to, and remembers what was written together. */
+    /** A journal that blocks each write until it gets a permit, and records the batches. */
     private static final class SlowJournal implements Journal {
         private final Semaphore permits = new Semaphore(0);
         private final CountDownLatch writing = new CountDownLatch(1);

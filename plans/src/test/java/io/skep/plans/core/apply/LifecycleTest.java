@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What plan and apply do over the life of things. */
+/** Tests plan and apply across the lifecycle of resources. */
 class LifecycleTest {
     @TempDir
     Path folder;
@@ -38,7 +38,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_is_asked_for_is_made_and_the_next_plan_is_empty() {
+    void creates_a_declared_resource_and_the_next_plan_is_empty() {
         Asked asked = new Asked().thing("service.redis", "size", "big", "color", "red");
 
         assertThat(Bench.signs(bench.plan(asked))).containsExactly("+ service.redis");
@@ -63,7 +63,7 @@ class LifecycleTest {
         assertThat(bench.state().serial()).isEqualTo(1);
     }
 
-    /** The names of what is kept of the state; nothing kept is ever written over. */
+    /** Returns the names of the state files. Names suffice because these files are never overwritten. */
     private List<String> files() throws Exception {
         try (var files = Files.list(folder.resolve(".skep/state"))) {
             return files.map(file -> file.getFileName().toString())
@@ -75,7 +75,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_changed_attribute_is_an_update_of_just_that() {
+    void updates_only_the_changed_attribute() {
         bench.apply(new Asked().thing("service.a", "color", "red").thing("service.b", "color", "red"));
         Asked changed = new Asked().thing("service.a", "color", "blue").thing("service.b", "color", "red");
 
@@ -89,7 +89,7 @@ class LifecycleTest {
     }
 
     @Test
-    void an_attribute_that_is_no_longer_asked_for_is_taken_away_once() {
+    void unsets_a_removed_attribute_once() {
         bench.apply(
                 new Asked().thing("service.a", "color", "red").with("labels", Values.textEntries(Map.of("x", "1"))));
         Asked changed = new Asked().thing("service.a");
@@ -103,7 +103,7 @@ class LifecycleTest {
     }
 
     @Test
-    void labels_of_others_are_left_alone() {
+    void ignores_unmanaged_labels() {
         Asked asked = new Asked().thing("service.a").with("labels", Values.textEntries(Map.of("x", "1")));
         bench.apply(asked);
         bench.fleet.meddle("service.a", "labels", Values.textEntries(Map.of("x", "1", "theirs", "2")));
@@ -113,7 +113,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_cannot_be_changed_in_place_is_made_anew_with_everything_that_needs_it() {
+    void replaces_a_resource_and_its_dependents_if_it_cannot_be_updated_in_place() {
         bench.apply(new Asked()
                 .thing("host.h", "size", "small")
                 .thing("net.n")
@@ -152,7 +152,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_is_no_longer_asked_for_is_removed_before_what_it_needs() {
+    void destroys_a_removed_resource_before_its_dependencies() {
         bench.apply(new Asked().thing("net.n").thing("service.s").needing("net.n"));
 
         assertThat(Bench.signs(bench.plan(new Asked()))).containsExactly("- net.n", "- service.s");
@@ -164,7 +164,7 @@ class LifecycleTest {
     }
 
     @Test
-    void an_update_lets_go_before_what_it_used_is_removed() {
+    void updates_a_resource_before_destroying_its_previous_dependency() {
         bench.apply(
                 new Asked().thing("net.n").thing("service.s", "color", "red").needing("net.n"));
 
@@ -174,7 +174,7 @@ class LifecycleTest {
     }
 
     @Test
-    void drift_is_shown_and_put_back() {
+    void reports_and_corrects_drift() {
         Asked asked = new Asked()
                 .thing("service.a", "color", "red")
                 .thing("service.b")
@@ -195,7 +195,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_is_gone_and_no_longer_asked_for_is_forgotten_without_an_act() {
+    void forgets_a_removed_resource_that_no_longer_exists() {
         bench.apply(new Asked().thing("service.a"));
         bench.fleet.lose("service.a");
         List<String> acts = bench.fleet.acts();
@@ -208,7 +208,7 @@ class LifecycleTest {
     }
 
     @Test
-    void destroy_takes_everything_down_and_leaves_strangers_alone() {
+    void destroy_removes_all_managed_resources_and_keeps_foreign_ones() {
         bench.fleet.intrude("service.theirs", Entries.NONE);
         bench.apply(new Asked().thing("net.n").thing("service.s").needing("net.n"));
 
@@ -219,7 +219,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_strangers_thing_is_never_touched() {
+    void never_modifies_a_foreign_resource() {
         bench.fleet.intrude("service.s", Entries.NONE);
 
         var planning = bench.planning(new Asked().thing("service.s").topology(), PlanOptions.USUAL);
@@ -230,7 +230,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_cannot_be_reached_is_an_error_and_never_made_again_or_forgotten() {
+    void an_unreachable_resource_is_an_error_and_is_neither_recreated_nor_forgotten() {
         Asked asked = new Asked().thing("host.h").thing("service.s").needing("host.h");
         bench.apply(asked);
         bench.fleet.reachable("host.h", false);
@@ -241,7 +241,7 @@ class LifecycleTest {
         assertThat(planning.plan()).isEmpty();
         assertThat(planning.diagnostics().list()).hasSize(2);
         assertThat(planning.diagnostics().list().getFirst().toString())
-                .contains("host.h (main.hcl:1:1)", "no route to host.h", "run plan again");
+                .contains("host.h (main.hcl:1:1)", "no route to host.h", "run `skep plan` again");
         assertThat(Bench.signs(bench.plan(new Asked()))).containsExactly("- host.h", "- service.s");
         ApplyResult outcome = bench.apply(bench.plan(new Asked()));
         assertThat(outcome.failed()).extracting(ApplyResult.Failure::step).containsExactly("service.s/1-strip");
@@ -251,7 +251,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_later_value_is_known_after_apply_and_then_no_difference() {
+    void resolves_an_unknown_value_during_apply_and_the_next_plan_is_empty() {
         Asked asked = new Asked()
                 .thing("host.h")
                 .thing("service.s")
@@ -267,7 +267,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_later_value_changes_with_what_it_comes_from() {
+    void updates_a_reference_when_its_source_is_recreated() {
         Asked asked = new Asked().thing("host.h").thing("service.s").with("from", FakeValueResolver.output("host.h", "id"));
         bench.apply(asked.needing("host.h"));
         bench.fleet.lose("host.h");
@@ -281,7 +281,7 @@ class LifecycleTest {
     }
 
     @Test
-    void targets_select_what_they_need_and_nothing_else() {
+    void targets_include_their_dependencies_and_nothing_else() {
         Asked asked = new Asked()
                 .thing("net.n")
                 .thing("service.a")
@@ -308,7 +308,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_circle_is_an_error_that_names_it() {
+    void reports_a_dependency_cycle_with_its_path() {
         var planning = bench.planning(
                 new Asked()
                         .thing("net.a")
@@ -319,11 +319,11 @@ class LifecycleTest {
                 PlanOptions.USUAL);
 
         assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("net.a needs net.b needs net.a", "main.hcl:1:1");
+        assertThat(planning.diagnostics().list().toString()).contains("net.a depends on net.b depends on net.a", "main.hcl:1:1");
     }
 
     @Test
-    void a_plan_is_stale_once_the_world_has_changed() {
+    void a_plan_is_stale_once_a_resource_has_changed() {
         Asked asked = new Asked().thing("service.a", "color", "red");
         bench.apply(asked);
         Plan plan = bench.plan(new Asked().thing("service.a", "color", "blue"));
@@ -345,7 +345,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_failure_stops_only_what_comes_after_it() {
+    void a_failure_skips_only_dependent_steps() {
         bench.fleet.fail("make net.a", 1);
         Asked asked = new Asked()
                 .thing("net.a")
@@ -368,7 +368,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_lost_connection_is_tried_again() {
+    void retries_after_a_lost_connection() {
         bench.fleet.loseAnswer("make net.a", 2);
 
         bench.apply(new Asked().thing("net.a"));
@@ -378,7 +378,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_resource_whose_needs_changed_is_recorded_anew_without_an_act() {
+    void stores_changed_dependencies_without_running_a_step() {
         bench.apply(new Asked().thing("net.n").thing("service.s"));
 
         Asked changed = new Asked().thing("net.n").thing("service.s").needing("net.n");
@@ -405,7 +405,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_topology_that_was_renamed_is_refused_before_anything_is_looked_at() {
+    void rejects_a_renamed_topology_before_refreshing() {
         Asked asked = new Asked().thing("service.a", "color", "red");
         bench.apply(asked);
         bench.events.clear();
@@ -428,7 +428,7 @@ class LifecycleTest {
     }
 
     @Test
-    void a_look_that_dies_counts_as_unreachable_and_never_as_absent() {
+    void a_read_that_throws_counts_as_unreachable_and_never_as_absent() {
         Asked asked = new Asked().thing("service.a", "color", "red");
         bench.apply(asked);
         bench.fleet.breakLooks(new StackOverflowError("too deep"));
@@ -436,11 +436,11 @@ class LifecycleTest {
         var planning = bench.planning(asked.topology(), PlanOptions.USUAL);
 
         assertThat(planning.plan()).isEmpty();
-        assertThat(planning.diagnostics().list().toString()).contains("the look at service.a failed: too deep");
+        assertThat(planning.diagnostics().list().toString()).contains("refreshing service.a failed: too deep");
     }
 
     @Test
-    void a_look_without_an_answer_fails_the_whole_round() {
+    void a_read_without_a_result_fails_the_whole_refresh() {
         bench.onEvent = event -> {
             if (event instanceof Event.LookStarted) {
                 throw new NoClassDefFoundError("Screen");
@@ -453,7 +453,7 @@ class LifecycleTest {
     }
 
     @Test
-    void what_could_not_be_looked_at_is_not_recorded_as_changed() {
+    void keeps_the_stored_spec_of_a_resource_that_could_not_be_refreshed() {
         bench.apply(new Asked()
                 .thing("host.h", "color", "red")
                 .thing("net.n", "color", "red")

@@ -49,7 +49,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void no_two_steps_with_the_same_target_run_at_once_and_the_limit_holds() {
+    void serializes_steps_with_the_same_target_and_respects_the_parallelism_limit() {
         bench.parallelism = 2;
 
         bench.apply(many(30));
@@ -67,7 +67,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void one_at_a_time_follows_the_order_of_the_plan() {
+    void runs_steps_in_plan_order_with_a_parallelism_of_one() {
         bench.parallelism = 1;
         var plan = bench.plan(many(12));
 
@@ -77,7 +77,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void what_one_step_makes_ready_begins_side_by_side() {
+    void starts_steps_concurrently_when_they_become_ready_together() {
         bench.parallelism = 3;
         Asked asked = new Asked().thing("service.first");
         List.of("a", "b", "c").forEach(name -> asked.thing("service." + name).needing("service.first"));
@@ -88,7 +88,7 @@ class PlanExecutorTest {
                 try {
                     allThree.awaitAdvanceInterruptibly(allThree.arrive(), 1, TimeUnit.MINUTES);
                 } catch (InterruptedException | TimeoutException alone) {
-                    throw new IllegalStateException(id + " began without the others", alone);
+                    throw new IllegalStateException(id + " started without the others", alone);
                 }
             }
         };
@@ -100,7 +100,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void an_interrupt_that_a_step_leaves_behind_does_not_reach_the_next() {
+    void clears_the_interrupt_flag_between_steps() {
         bench.parallelism = 1;
         var plan = bench.plan(many(3));
         List<Boolean> interrupted = new CopyOnWriteArrayList<>();
@@ -118,7 +118,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void a_stop_finishes_what_runs_and_begins_nothing_more() {
+    void a_stop_request_finishes_running_steps_and_starts_no_more() {
         bench.parallelism = 1;
         Asked asked = many(10);
         AtomicInteger begun = new AtomicInteger();
@@ -142,7 +142,7 @@ class PlanExecutorTest {
     }
 
     @Test
-    void a_second_stop_breaks_off_what_runs_and_the_next_apply_takes_it_up() throws Exception {
+    void a_second_stop_request_interrupts_running_steps_and_the_next_apply_resumes() throws Exception {
         Asked asked = new Asked().thing("service.a").thing("service.b").needing("service.a");
         CountDownLatch hanging = new CountDownLatch(1);
         bench.fleet.hang("dress service.a", hanging);
@@ -190,7 +190,7 @@ class PlanExecutorTest {
         assertThat(outcome.done()).hasSize(2 * count);
         assertThat(one.fleet.acts()).hasSize(2 * count);
         Path journal = one.folder.resolve(".skep/state/journal-1.jsonl");
-        // Opened, begun and done for each step, settled for each resource, closed.
+        // One entry each to open and close the journal, two for each step, and one for each resource.
         assertThat(Files.readAllLines(journal)).hasSize(2 + 5 * count);
         assertThat(one.plan(asked).empty()).isTrue();
         assertThat(one.state().resources().values())

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Under which ids a step's detached commands are looked for when the step is done again. */
+/** Tests which IDs a repeated step uses to find its detached commands. */
 class ResumedStepTest {
 
     @TempDir
@@ -23,7 +23,7 @@ class ResumedStepTest {
     }
 
     @Test
-    void a_lost_connection_leaves_the_act_open_and_the_next_apply_attaches_to_it() {
+    void the_next_apply_reattaches_after_a_lost_connection() {
         bench.fleet.loseAnswer("make service.web", 5);
         assertThat(bench.apply(bench.plan(asked)).failed()).hasSize(1);
 
@@ -34,7 +34,7 @@ class ResumedStepTest {
     }
 
     @Test
-    void an_act_that_outlasts_its_time_limit_is_not_tried_again_at_once_and_attached_to_by_the_next_apply() {
+    void a_timed_out_command_is_not_retried_and_the_next_apply_reattaches() {
         bench.fleet.outlast("make service.web", 1);
         ApplyResult outcome = bench.apply(bench.plan(asked));
         assertThat(outcome.failed()).hasSize(1);
@@ -46,7 +46,7 @@ class ResumedStepTest {
     }
 
     @Test
-    void an_act_that_was_refused_is_tried_anew() {
+    void a_failed_step_is_retried_with_a_new_id() {
         bench.fleet.fail("make service.web", 1);
         assertThat(bench.apply(bench.plan(asked)).failed()).hasSize(1);
 
@@ -56,7 +56,7 @@ class ResumedStepTest {
     }
 
     @Test
-    void an_act_that_was_done_is_another_when_it_is_done_again() {
+    void a_completed_step_gets_a_new_id_when_it_runs_again() {
         bench.apply(asked);
         bench.destroy();
         bench.apply(asked);

@@ -65,19 +65,19 @@ class DifferTest {
     }
 
     @Test
-    void what_is_neither_wanted_nor_recorded_is_not_looked_after() {
+    void ignores_an_attribute_that_is_neither_desired_nor_stored() {
         assertThat(paths(Entries.NONE, Entries.NONE, text("image", "redis"))).isEmpty();
     }
 
     @Test
-    void what_was_recorded_and_is_no_longer_wanted_differs_while_it_is_seen() {
+    void a_removed_attribute_differs_while_it_is_observed() {
         assertThat(differences(Entries.NONE, text("image", "redis"), text("image", "redis")))
                 .containsExactly(new Difference("image", Values.text("redis"), Value.NOTHING, false));
         assertThat(paths(Entries.NONE, text("image", "redis"), Entries.NONE)).isEmpty();
     }
 
     @Test
-    void an_attribute_that_makes_anew_says_so() {
+    void flags_differences_that_force_replacement() {
         assertThat(differences(text("driver", "a"), Entries.NONE, text("driver", "b")))
                 .containsExactly(new Difference("driver", Values.text("b"), Values.text("a"), true));
         assertThat(differences(of("options", text("mtu", "1")), Entries.NONE, of("options", text("mtu", "2"))))
@@ -85,7 +85,7 @@ class DifferTest {
     }
 
     @Test
-    void a_map_that_is_ours_alone_has_no_other_keys() {
+    void an_extra_key_in_an_exclusive_map_is_a_difference() {
         assertThat(paths(
                         of("options", text("a", "1")),
                         Entries.NONE,
@@ -94,7 +94,7 @@ class DifferTest {
     }
 
     @Test
-    void a_shared_map_compares_only_keys_that_are_or_were_ours() {
+    void a_shared_map_compares_only_managed_keys() {
         Entries seen = of("labels", Values.textEntries(Map.of("size", "1", "old", "2", "theirs", "3")));
 
         assertThat(paths(of("labels", text("size", "1")), of("labels", text("old", "2")), seen))
@@ -102,7 +102,7 @@ class DifferTest {
     }
 
     @Test
-    void order_counts_only_where_it_means_something() {
+    void order_matters_only_in_ordered_lists() {
         Value forth = Values.texts(List.of("a", "b"));
         Value back = Values.texts(List.of("b", "a"));
 
@@ -142,7 +142,7 @@ class DifferTest {
     }
 
     @Test
-    void repeated_blocks_are_compared_one_by_one_while_there_are_as_many() {
+    void compares_repeated_blocks_pairwise_if_their_counts_match() {
         Value wanted = new Items(List.of(text("target", "80"), text("target", "443")));
         Value seen = new Items(
                 List.of(Values.textEntries(Map.of("target", "80", "mode", "ingress")), text("target", "444")));
@@ -153,7 +153,7 @@ class DifferTest {
     }
 
     @Test
-    void a_later_value_always_differs() {
+    void an_unknown_value_always_differs() {
         Later later = new Later(SOURCE, new TreeSet<>());
 
         assertThat(differences(of("image", later), Entries.NONE, text("image", "x")))
@@ -161,7 +161,7 @@ class DifferTest {
     }
 
     @Test
-    void a_secret_is_the_same_as_a_seen_value_of_its_content() {
+    void a_secret_equals_an_observed_value_with_the_same_content() {
         Entries wanted = of("env", of("PASSWORD", new Secret(Values.text("CANARY"), SOURCE)));
 
         assertThat(paths(wanted, Entries.NONE, of("env", text("PASSWORD", "CANARY"))))
@@ -173,7 +173,7 @@ class DifferTest {
     }
 
     @Test
-    void a_secret_that_was_read_back_compares_by_digest() {
+    void compares_a_masked_secret_by_digest() {
         Masked masked = new Masked(digests.of(Values.text("CANARY")), SOURCE);
 
         assertThat(paths(of("image", masked), Entries.NONE, text("image", "CANARY")))
@@ -185,7 +185,7 @@ class DifferTest {
     }
 
     @Test
-    void what_used_to_be_secret_is_covered_when_it_goes() {
+    void masks_the_old_value_of_an_attribute_that_was_secret() {
         Masked masked = new Masked(digests.of(Values.text("CANARY")), SOURCE);
 
         assertThat(differences(text("image", "plain"), of("image", masked), text("image", "CANARY"))

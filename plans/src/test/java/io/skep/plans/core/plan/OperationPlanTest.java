@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The plan of an operation: its steps in a chain, and nothing that would change what is recorded. */
+/** Checks that an operation's plan runs its steps in sequence and changes no stored spec. */
 class OperationPlanTest {
 
     private static final State STATE =
@@ -33,7 +33,7 @@ class OperationPlanTest {
     }
 
     @Test
-    void each_step_waits_for_the_one_before_it_and_settles_nothing() {
+    void chains_the_steps_and_completes_no_change() {
         Address swarm = Address.of("swarm", "cluster");
 
         Plan plan = OperationPlan.of(STATE, List.of(new Act(swarm, "One"), new Act(swarm, "Two")));
@@ -45,7 +45,7 @@ class OperationPlanTest {
     }
 
     @Test
-    void it_is_for_this_very_state_and_keeps_its_outputs() {
+    void keeps_the_lineage_serial_and_outputs_of_the_state() {
         Plan plan = OperationPlan.of(STATE, List.of());
 
         assertThat(plan.lineage()).isEqualTo("lineage");

@@ -47,7 +47,7 @@ class PlanFileTest {
     }
 
     @Test
-    void the_journal_names_a_plan_by_the_checksum_in_its_file() throws Exception {
+    void the_journal_refers_to_a_plan_by_the_checksum_in_its_file() throws Exception {
         List<Value> numbers = Stream.of("1e20", "0.5", "1e-7", "1e99")
                 .<Value>map(Value.Numeric::spelled)
                 .toList();
@@ -62,7 +62,7 @@ class PlanFileTest {
     }
 
     @Test
-    void a_saved_plan_comes_back_and_is_saved_as_the_same_bytes() throws Exception {
+    void a_saved_plan_round_trips_to_the_same_bytes() throws Exception {
         bench.apply(new Asked().thing("net.old").thing("net.n[\"a\"]", "size", "2"));
         bench.fleet.lose("net.old");
         Plan plan = bench.plan(asked());
@@ -89,7 +89,7 @@ class PlanFileTest {
     }
 
     @Test
-    void a_saved_plan_is_stale_when_a_secret_is_another_one() {
+    void a_saved_plan_is_stale_if_a_secret_changed() {
         PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
         bench.secrets = Map.of("canary", "CANARY-0815");
 
@@ -110,7 +110,7 @@ class PlanFileTest {
     }
 
     @Test
-    void a_plan_cut_short_anywhere_is_refused() throws Exception {
+    void rejects_a_plan_truncated_at_any_point() throws Exception {
         byte[] whole = PlanFile.bytes(bench.plan(new Asked().thing("net.n")), Bench.TYPES);
         for (int length = 0; length < whole.length - 1; length += 13) {
             Files.write(file, Arrays.copyOf(whole, length));
@@ -118,12 +118,12 @@ class PlanFileTest {
                     .as("cut at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("saved.plan")
-                    .hasMessageContaining("run plan again");
+                    .hasMessageContaining("Run `skep plan` again");
         }
     }
 
     @Test
-    void a_plan_that_somebody_edited_is_refused() throws Exception {
+    void rejects_an_edited_plan() throws Exception {
         PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
         Files.writeString(file, Files.readString(file).replace("red", "reb"));
 
@@ -133,7 +133,7 @@ class PlanFileTest {
     }
 
     @Test
-    void a_plan_of_a_newer_skep_is_refused() throws Exception {
+    void rejects_a_plan_from_a_newer_version() throws Exception {
         PlanFile.write(file, bench.plan(asked()), Bench.TYPES);
         Files.writeString(file, Files.readString(file).replace("\"format_version\" : 2", "\"format_version\" : 7"));
 
@@ -143,7 +143,7 @@ class PlanFileTest {
     }
 
     @Test
-    void a_missing_plan_is_a_users_error() {
+    void a_missing_plan_file_is_a_user_error() {
         assertThatThrownBy(() -> PlanFile.read(file, Bench.TYPES)).isInstanceOf(UserError.class);
     }
 }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Decisions and order, without any world. */
+/** Tests the planner's changes and step order on given observations, without any infrastructure. */
 class PlannerTest {
     private static final Address HOST = Address.of("host", "h");
     private static final Address NET = Address.of("net", "n");
@@ -70,7 +70,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_was_being_made_is_made_further_and_what_was_being_changed_is_changed_again() {
+    void resumes_an_interrupted_create_and_repeats_an_interrupted_update() {
         recorded(HOST, ResourceStatus.MAKING);
         recorded(NET, ResourceStatus.CHANGING, HOST);
         seen.put(HOST, present(RED));
@@ -82,7 +82,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_was_being_removed_and_is_wanted_again_is_made_further() {
+    void resumes_creating_a_partially_destroyed_resource_that_is_desired_again() {
         recorded(HOST, ResourceStatus.REMOVING);
         seen.put(HOST, present(RED));
 
@@ -91,7 +91,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_was_found_by_its_mark_but_is_not_recorded_is_taken_up() {
+    void adopts_a_labeled_resource_that_is_not_in_the_state() {
         seen.put(HOST, present(RED));
 
         assertThat(Bench.signs(plan(new Asked().thing("host.h", "color", "red"))))
@@ -99,7 +99,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_cannot_be_reached_while_its_host_is_made_is_made_with_it() {
+    void creates_an_unreachable_resource_together_with_its_host() {
         recorded(HOST, ResourceStatus.MAKING);
         seen.put(HOST, present(RED));
         seen.put(NET, LOST);
@@ -108,7 +108,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_cannot_be_looked_at_was_begun_earlier_only_where_that_is_recorded() {
+    void the_create_of_an_unreachable_resource_is_resumed_only_if_it_is_in_the_state() {
         seen.put(HOST, LOST);
         assertThat(plan(new Asked().thing("host.h")).changes())
                 .singleElement()
@@ -125,7 +125,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_cannot_be_reached_while_its_host_is_changed_waits_for_the_next_plan() {
+    void defers_an_unreachable_resource_while_its_host_is_updated() {
         recorded(HOST, ResourceStatus.CHANGING);
         recorded(NET, ResourceStatus.SETTLED, HOST);
         seen.put(HOST, present(RED));
@@ -134,11 +134,11 @@ class PlannerTest {
         Plan plan = plan(hostAndNet());
 
         assertThat(Bench.signs(plan)).containsExactly("~ host.h");
-        assertThat(plan.warnings()).extracting(Diagnostic::summary).containsExactly("Not looked at");
+        assertThat(plan.warnings()).extracting(Diagnostic::summary).containsExactly("Resource not refreshed");
     }
 
     @Test
-    void what_is_gone_and_left_something_is_made_again_with_all_that_stood_on_it_and_is_not_forgotten() {
+    void an_absent_resource_with_leftovers_is_recreated_or_destroyed_but_not_forgotten() {
         recorded(HOST, ResourceStatus.SETTLED);
         recorded(NET, ResourceStatus.SETTLED, HOST);
         seen.put(HOST, new Observed.Absent("its network"));
@@ -150,11 +150,11 @@ class PlannerTest {
         assertThat(Bench.signs(none)).containsExactly("- host.h", ". net.n");
         assertThat(none.changes())
                 .anySatisfy(change ->
-                        assertThat(change.toString()).contains("it is gone already, and its network is left"));
+                        assertThat(change.toString()).contains("it no longer exists, but its network remains"));
     }
 
     @Test
-    void what_cannot_be_reached_while_its_host_stands_is_an_error() {
+    void an_unreachable_resource_on_an_unchanged_host_is_an_error() {
         recorded(HOST, ResourceStatus.SETTLED);
         recorded(NET, ResourceStatus.SETTLED, HOST);
         seen.put(HOST, present(RED));
@@ -164,7 +164,7 @@ class PlannerTest {
     }
 
     @Test
-    void nothing_is_ever_made_again_because_a_look_failed() {
+    void never_recreates_a_resource_because_a_read_failed() {
         recorded(HOST, ResourceStatus.SETTLED);
         seen.put(HOST, LOST);
 
@@ -175,7 +175,7 @@ class PlannerTest {
     }
 
     @Test
-    void a_rule_adds_to_the_order_and_may_refuse_the_plan() {
+    void a_rule_can_add_edges_and_diagnostics() {
         seen.put(HOST, ABSENT);
         rules = List.of(new NetFirst());
 
@@ -189,7 +189,7 @@ class PlannerTest {
     }
 
     @Test
-    void what_makes_way_does_so_before_what_it_needs_is_changed_and_goes_on_after_it() {
+    void preparation_steps_run_before_the_dependency_changes_and_the_rest_after() {
         recorded(HOST, ResourceStatus.SETTLED);
         recorded(NET, ResourceStatus.SETTLED, HOST);
         Entries shy = Entries.NONE.with("color", Values.text("shy")).with("from", Values.text("host.h"));
@@ -210,7 +210,7 @@ class PlannerTest {
     }
 
     @Test
-    void an_edge_that_closes_a_circle_is_a_bug() {
+    void an_edge_that_creates_a_cycle_throws() {
         rules = List.of(new NetFirst());
 
         assertThatThrownBy(() -> plan(hostAndNet()))
@@ -219,7 +219,7 @@ class PlannerTest {
     }
 
     @Test
-    void the_last_step_settles_its_resource_and_what_is_under_way_is_named() {
+    void each_step_has_a_status_and_only_the_last_completes_the_change() {
         recorded(HOST, ResourceStatus.SETTLED);
         seen.put(HOST, present(RED.with("size", Values.text("small"))));
 

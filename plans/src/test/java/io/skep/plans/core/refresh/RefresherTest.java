@@ -38,7 +38,7 @@ class RefresherTest {
     }
 
     @Test
-    void each_is_looked_at_once_and_after_what_it_needs_and_the_limit_holds() throws InterruptedException {
+    void reads_each_resource_once_in_dependency_order_within_the_parallelism_limit() throws InterruptedException {
         SplittableRandom random = new SplittableRandom(1);
         Asked asked = new Asked().thing("service.s0");
         for (int index = 1; index < 2_000; index++) {
@@ -65,7 +65,7 @@ class RefresherTest {
     }
 
     @Test
-    void what_waited_for_one_look_is_looked_at_together() throws InterruptedException {
+    void reads_the_dependents_of_a_resource_concurrently() throws InterruptedException {
         Asked asked = new Asked().thing("host.h");
         for (int index = 0; index < bench.parallelism; index++) {
             asked.thing("service.s" + index).needing("host.h");
@@ -77,7 +77,7 @@ class RefresherTest {
     }
 
     @Test
-    void a_circle_holds_nothing_up() throws InterruptedException {
+    void a_dependency_cycle_does_not_block_the_refresh() throws InterruptedException {
         Asked asked = new Asked()
                 .thing("net.a")
                 .needing("net.b", "net.a")
@@ -88,7 +88,7 @@ class RefresherTest {
     }
 
     @Test
-    void an_interrupt_reaches_the_look_under_way_and_no_other_begins() throws InterruptedException {
+    void an_interrupt_cancels_the_running_read_and_starts_no_more() throws InterruptedException {
         Asked asked = new Asked().thing("host.h").thing("service.s").needing("host.h");
         Thread caller = Thread.currentThread();
         BlockingQueue<Thread> interrupted = new LinkedBlockingQueue<>();
@@ -108,7 +108,7 @@ class RefresherTest {
     }
 
     @Test
-    void a_bug_in_one_look_ends_the_round_and_is_told_with_its_cause() {
+    void a_bug_in_one_read_ends_the_refresh_and_is_reported_with_its_cause() {
         Asked asked = new Asked().thing("service.s").thing("host.h").needing("service.s");
         Error bug = new NoClassDefFoundError("Screen");
         atTheStartOf("service", () -> {
@@ -116,7 +116,7 @@ class RefresherTest {
         });
 
         assertThatThrownBy(() -> look(asked))
-                .hasMessage("the look at service.s ended without an answer")
+                .hasMessage("refreshing service.s produced no result")
                 .hasCause(bug);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ResourceOutputsTest {
 
     @Test
-    void what_is_known_of_a_kind_can_be_asked_for_while_other_threads_learn_and_forget() throws Exception {
+    void the_outputs_of_a_kind_can_be_read_during_concurrent_updates() throws Exception {
         ResourceOutputs facts = new ResourceOutputs();
         for (int number = 0; number < 50; number++) {
             facts.learn(Address.of("host", "stays" + number), Entries.NONE);
@@ -37,7 +37,7 @@ class ResourceOutputsTest {
     }
 
     @Test
-    void who_has_a_text_under_an_output_is_known_and_kept_true() {
+    void query_results_stay_current_as_outputs_change() {
         ResourceOutputs facts = new ResourceOutputs();
         Address alpha = Address.of("node", "alpha");
         Address bravo = Address.of("node", "bravo");

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A canary secret is found in nothing that is written or told, and the fleet still gets it. */
+/** Checks that a canary secret reaches the fleet but appears in no file or output. */
 class SecretsTest {
     @TempDir
     Path folder;
@@ -66,7 +66,7 @@ class SecretsTest {
     }
 
     @Test
-    void what_a_step_gives_back_is_covered() {
+    void redacts_secrets_in_step_output() {
         Redactor redaction = new Redactor();
         redaction.learn(Entries.of(Map.of("a", new Items(List.of(Values.text("CANARY-4711"))))));
         redaction.learn(Values.text("abc"));
@@ -91,7 +91,7 @@ class SecretsTest {
     }
 
     @Test
-    void a_secret_within_another_does_not_uncover_the_other() {
+    void fully_redacts_a_secret_that_contains_another() {
         Redactor redaction = new Redactor();
         List.of("4711", "CANARY-4711-TAIL", "CANARY-4711").forEach(each -> redaction.learn(Values.text(each)));
 
@@ -99,7 +99,7 @@ class SecretsTest {
     }
 
     @Test
-    void each_line_of_a_secret_of_many_lines_is_covered() {
+    void redacts_each_line_of_a_multi_line_secret() {
         Redactor redaction = new Redactor();
         redaction.learn(Values.text("CANARY-line-one\r\nCANARY-line-two\nend\n"));
 
