@@ -21,10 +21,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the bundle that an engine needs is there, whole and for such a host: told while planning, before anything is changed. */
+/**
+ * Checks that the bundle an engine needs exists, is intact and suits the host. The check runs during planning, before
+ * anything is changed.
+ */
 record BundleCheck(ReadContext window, Entries exact, Path file) {
 
-    /** What is wanted, as the bundle says it, and what is wrong with that where anything of it is needed now. */
+    /**
+     * Returns the attributes that the bundle pins in the desired state. If the host still needs anything from the
+     * bundle, the result also reports why the bundle is unusable, if it is.
+     */
     static PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
         Optional<String> file = BundledEngine.file(wanted.spec());
         if (file.isEmpty()) {
@@ -42,8 +48,8 @@ record BundleCheck(ReadContext window, Entries exact, Path file) {
                 said,
                 new BundleCheck(window, exact, window.folder().resolve(file.get()))
                                 .problem(wanted.address().as("host"))
-                                .map(problem -> Diagnostic.error("Bundle not usable", told + ": " + problem + ".")
-                                        .withHint("skep bundle makes one where there is a network."))
+                                .map(problem -> Diagnostic.error("Unusable bundle", told + ": " + problem + ".")
+                                        .withHint("Run `skep bundle` on a machine with network access to create a bundle."))
                                 .stream()
                                 .toList());
     }
@@ -58,7 +64,7 @@ record BundleCheck(ReadContext window, Entries exact, Path file) {
         try (Bundle bundle = Bundle.open(file)) {
             bundle.check();
             if (BundledEngine.installs(exact) && bundle.contents().engine().isEmpty()) {
-                return Optional.of(file + " has images only, and no engine that could be installed");
+                return Optional.of(file + " contains only images and no Docker Engine to install");
             }
             return window.seen(host) instanceof Observed.Present
                     ? unfit(bundle.contents().architecture(), HostFacts.of(window.look(host)))
@@ -66,7 +72,7 @@ record BundleCheck(ReadContext window, Entries exact, Path file) {
         } catch (IOException broken) {
             return Optional.of(String.valueOf(broken.getMessage()));
         } catch (RemoteException silent) {
-            // The look at the host says that it does not answer.
+            // The refresh of the host already reports that it is unreachable.
             return Optional.empty();
         }
     }
@@ -74,7 +80,7 @@ record BundleCheck(ReadContext window, Entries exact, Path file) {
     private Optional<String> unfit(Architecture architecture, HostFacts facts) {
         Optional<Architecture> its = Architecture.ofKernel(facts.architecture());
         if (!facts.architecture().isEmpty() && !its.equals(Optional.of(architecture))) {
-            return Optional.of(file + " is for " + architecture.word() + ", and the host is " + facts.architecture());
+            return Optional.of(file + " was built for " + architecture.word() + ", but the host's architecture is " + facts.architecture());
         }
         return BundledEngine.installs(exact) && EngineSources.find(facts, exact).isEmpty()
                 ? Optional.of(EngineSources.unfit(facts, exact))

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What may be written of an engine, in the block {@code engine} inside a host and in a profile {@code engine "small" { ... }} that such
- * blocks refer to. A profile makes no resource.
+ * Defines the schema of the {@code engine} block inside a host, and of the profiles ({@code engine "small" { ... }})
+ * that such blocks refer to. A profile does not create a resource.
  */
 public final class EngineBlock implements BlockType {
 
@@ -52,7 +52,7 @@ public final class EngineBlock implements BlockType {
                     new Type.Bool(),
                     "Whether the certificate is also a client certificate for other engines. Default: false."));
 
-    /** What a profile may have, and an engine's spec apart from what skep itself adds to it. */
+    /** The attributes and blocks of a profile. An engine's spec consists of these and the attributes that skep adds. */
     static final Schema SETTINGS = Schema.of(
                     optional(
                             "version",
@@ -156,7 +156,7 @@ public final class EngineBlock implements BlockType {
     public List<Resource> resources(EvaluatedBlock item) {
         EngineSpecReader.problems(item.body())
                 .forEach(problem -> item.problems()
-                        .error("Wrong engine settings", item.address() + ": " + problem + ".", item.place()));
+                        .error("Invalid engine settings", item.address() + ": " + problem + ".", item.place()));
         SourceRange version = item.written().getOrDefault(EngineSpec.VERSION, item.place());
         KnownBadVersions.warning(item.address(), item.body(), version).ifPresent(item.problems()::add);
         return List.of();

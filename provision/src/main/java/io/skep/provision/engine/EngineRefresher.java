@@ -35,7 +35,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** One look at an engine: what the host's files and the running engine say of that which is or was asked for. */
+/**
+ * Refreshes one engine from the files on its host and from the running daemon. Only the settings that appear in the
+ * configuration or in the state are observed.
+ */
 record EngineRefresher(ReadContext window, RefreshTarget target) {
 
     Observed look() throws InterruptedException {
@@ -43,7 +46,7 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
         return switch (window.seen(address)) {
             case Observed.Absent _ -> new Observed.Absent();
             case Observed.Unreachable(String why) -> new Observed.Unreachable(why);
-            case Observed.Foreign(String why) -> new Observed.Unreachable(address + " is not ours: " + why);
+            case Observed.Foreign(String why) -> new Observed.Unreachable(address + " is not managed by this topology: " + why);
             case Observed.Present _ -> {
                 String name = Values.textOf(window.outputs(address), "name").orElse(address.label());
                 try {
@@ -69,11 +72,11 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
                 .with(EngineSpec.VERSION, version(status))
                 .with(EngineSource.ATTRIBUTE, source(host))
                 .with(EngineSpec.PATCH_LEVEL, patchLevel(host))
-                // A destroy goes by what is recorded, so another value is a change.
+                // A destroy uses the value in the state, so a different configured value must show as a change.
                 .with(
                         EngineSpec.ON_DESTROY,
                         target.recorded().orElse(Entries.NONE).get(EngineSpec.ON_DESTROY))
-                // These are about how the engine is changed, not about the engine.
+                // These control how the engine is changed and cannot be observed on the host.
                 .with(EngineSpec.ON_FAILURE, asked(EngineSpec.ON_FAILURE))
                 .with(EngineSpec.REBOOT, asked(EngineSpec.REBOOT))
                 .with(EngineSource.REPOSITORY, asked(EngineSource.REPOSITORY))
@@ -101,7 +104,10 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
                 : outputs;
     }
 
-    /** What is seen of its certificate; nothing where none is asked for and there is none of ours. */
+    /**
+     * Adds the observed {@code tls} block, unless skep does not manage TLS for this engine or the host has no TLS
+     * files.
+     */
     private Entries withTls(Entries values, ReadOnlyConnection host, EngineFiles files)
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(mine(), host);
@@ -115,7 +121,7 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
                                 .seen(window, target, files.tls(), DaemonSettings.asksForCertificates(files.daemon())));
     }
 
-    /** What the files say of that which is or was asked for. */
+    /** Returns the values that the host's files hold for the managed attributes. */
     private Entries settings(EngineFiles files) {
         Entries mine = mine();
         return DaemonSettings.seen(files.daemon(), mine)
@@ -124,7 +130,9 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
                         Values.entriesOf(mine, "environment").entries().keySet()));
     }
 
-    /** The running engine is right about what it uses, whatever its file says. */
+    /**
+     * Overrides the storage settings with the values that the running engine reports, which may differ from its file.
+     */
     private Entries used(Entries values, EngineStatus.Running running) {
         Set<String> names = mine().entries().keySet();
         Entries used = values;
@@ -134,13 +142,16 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
         return names.contains("data_root") ? used.with("data_root", Values.text(running.root())) : used;
     }
 
-    /** All that is or was asked for. */
+    /** Returns the union of the spec in the state and the configured spec. */
     private Entries mine() {
         return EngineSpec.united(
                 target.recorded().orElse(Entries.NONE), target.wanted().orElse(Entries.NONE));
     }
 
-    /** As it is or was asked for where that fits, else the whole of it; nothing where any version will do. */
+    /**
+     * Returns the configured or stored version constraint if the engine satisfies it, and otherwise the engine's full
+     * version. The value is absent if any version is acceptable.
+     */
     private Value version(EngineStatus status) {
         String version = status.answers().map(EngineStatus.Running::version).orElse(status.binary());
         Optional<String> wanted = asked().flatMap(spec -> Values.textOf(spec, EngineSpec.VERSION));
@@ -152,7 +163,10 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
         return wanted.<Value>map(_ -> Values.text(fitting.orElse(version))).orElse(Value.NOTHING);
     }
 
-    /** The archives whose images are all there. One whose file is gone by now was loaded if it is recorded. */
+    /**
+     * Returns the archives whose images are all present. An archive whose file no longer exists counts as loaded if the
+     * state lists it.
+     */
     private Value preload(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
         List<String> asked =
                 asked().map(spec -> Values.textsOf(spec, EngineSpec.PRELOAD)).orElse(List.of());
@@ -175,7 +189,10 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
         return Values.texts(present);
     }
 
-    /** Where it came from, where that is asked for: then any other source is a difference. */
+    /**
+     * Returns the source that the engine was installed from. It is read only if the spec names a source, in which case
+     * any other source is a difference.
+     */
     private Value source(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         Optional<EngineSource> wanted = asked().flatMap(EngineSource::of);
         if (wanted.isEmpty() || wanted.get() == EngineSource.NONE) {
@@ -186,7 +203,10 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
                 .orElse("elsewhere"));
     }
 
-    /** The archive or bundle that is asked for; where its engine is to be installed and is not the one in use, with another sum. */
+    /**
+     * Returns the configured {@code archive} or {@code bundle} block. If that block should supply the engine but a
+     * different engine is installed, the checksum is replaced so that the plan shows a difference.
+     */
     private Value packed(EngineSource source, ReadOnlyConnection host) throws RemoteException, InterruptedException {
         Value asked = asked(source.word());
         boolean installs =
@@ -210,12 +230,15 @@ record EngineRefresher(ReadContext window, RefreshTarget target) {
         return asked().map(spec -> spec.get(name)).orElse(Value.NOTHING);
     }
 
-    /** What is asked for now; for what is to be removed, what was. */
+    /** Returns the configured spec, or the spec in the state if the engine is being removed. */
     private Optional<Entries> asked() {
         return target.wanted().or(target::recorded);
     }
 
-    /** A file that is no archive is nothing that could be there; loading it says what is wrong with it. */
+    /**
+     * Returns whether all images of the archive are present. An invalid archive counts as not loaded, so that the step
+     * that loads it reports the error.
+     */
     private boolean loaded(PresentImages images, String archive) {
         try (LocalFile file = LocalFile.open(window.folder(), archive)) {
             return images.all(file.images());

@@ -30,7 +30,10 @@ public final class EngineSpecReader {
 
     private EngineSpecReader() {}
 
-    /** What is written in the block over what its profile says; maps by key. What neither says is absent. */
+    /**
+     * Returns the block's attributes merged over those of its profile. Maps are merged by key. An attribute that
+     * neither sets is absent.
+     */
     public static Entries of(Entries body) {
         Entries profile = Values.entriesOf(body, EngineSpec.PROFILE);
         TreeMap<String, Value> spec = new TreeMap<>();
@@ -53,18 +56,18 @@ public final class EngineSpecReader {
         return Hardening.under(new Entries(spec));
     }
 
-    /** What is wrong with a block beyond its schema. */
+    /** Returns the errors in a block that the schema cannot detect. */
     public static List<String> problems(Entries body) {
         List<String> problems = new ArrayList<>();
         Value profile = Values.revealed(body.get(EngineSpec.PROFILE));
         if (!(profile instanceof Nothing) && !(profile instanceof Entries)) {
             problems.add("\"profile\" must be an engine profile, such as engine.small");
         }
-        // A reference also holds what every block's value holds: its name, and which resource it is.
+        // Like any reference to a block, a profile reference also holds the block's name and resource address.
         if (profile instanceof Entries referred) {
             Values.textOf(referred, "resource")
                     .filter(resource -> !resource.startsWith(EngineType.KIND + "."))
-                    .ifPresent(resource -> problems.add("\"profile\" is " + resource + ", which is no engine profile"));
+                    .ifPresent(resource -> problems.add("\"profile\" refers to " + resource + ", which is not an engine profile"));
         }
         Entries spec = of(body);
         if (!(spec.get(Hardening.ATTRIBUTE) instanceof Nothing)) {
@@ -72,10 +75,9 @@ public final class EngineSpecReader {
         }
         for (String option : Values.entriesOf(spec, "options").entries().keySet()) {
             if (option.equals("hosts")) {
-                problems.add("\"hosts\" in options clashes with the engine's service; write tls { listen } instead");
+                problems.add("\"hosts\" in options conflicts with the engine's service unit. Use tls { listen } instead");
             } else if (DaemonSettings.attributeOf(option).isPresent()) {
-                problems.add("options has \"" + option + "\"; write it as \""
-                        + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
+                problems.add("options must not contain \"" + option + "\". Use the attribute \"" + DaemonSettings.attributeOf(option).orElse("") + "\" instead");
             }
         }
         problems.addAll(SourceValidator.of(spec));
@@ -83,15 +85,15 @@ public final class EngineSpecReader {
         problems.addAll(Rootless.problems(spec));
         Values.textsOf(spec, EngineSpec.USERS).stream()
                 .filter(name -> !name.matches("[^-\\s:,/][^\\s:,/]*"))
-                .forEach(name -> problems.add("users has \"" + name + "\", which is no name of a user"));
+                .forEach(name -> problems.add("users contains \"" + name + "\", which is not a valid user name"));
         Set<String> variables = Values.entriesOf(spec, "environment").entries().keySet();
         variables.stream()
                 .filter(name -> !name.matches("[A-Za-z_][A-Za-z0-9_]*"))
-                .forEach(name -> problems.add("environment has \"" + name + "\", which is no name of a variable"));
+                .forEach(name -> problems.add("environment contains \"" + name + "\", which is not a valid variable name"));
         Set<String> proxied = new TreeSet<>(ServiceDropIn.PROXIES.values());
         proxied.retainAll(variables);
         if (!Values.entriesOf(spec, "proxy").entries().isEmpty()) {
-            proxied.forEach(name -> problems.add("environment has \"" + name + "\" beside a proxy block; keep one"));
+            proxied.forEach(name -> problems.add("\"" + name + "\" in environment conflicts with the proxy block. Remove one of them"));
         }
         return problems;
     }

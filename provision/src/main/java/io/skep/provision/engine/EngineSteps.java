@@ -29,24 +29,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** From a change of an engine to the acts that carry it out. Pure. */
+/** Translates a planned change of an engine into the steps that apply it. Has no side effects. */
 public final class EngineSteps {
 
-    /** Hosts of this driver were there before and stay when they are let go; all others are destroyed with what is on them. */
+    /**
+     * The driver of pre-existing hosts, which remain when they are removed from the topology. Hosts of all other
+     * drivers are destroyed with everything on them.
+     */
     private static final String STAYING = "generic";
 
-    /** What of an engine is changed, in the order of the acts that do it. */
+    /** The parts of an engine that can change, in the order of their steps. */
     private enum Part {
         PROGRAMS,
         SETTINGS,
         SYSTEM,
         IMAGES,
         USERS,
-        /** Nothing on the host. */
+        /** Changes only the state, not the host. */
         RECORD
     }
 
-    /** Which parts of an engine are seen to, and what their acts are told besides. */
+    /** The parts of an engine to apply, and the additional parameters of their steps. */
     private record Extent(Set<Part> parts, boolean first, boolean renews, String followedBy, String former) {
         static final Extent NEW = new Extent(Set.of(Part.values()), true, false, "", "");
     }
@@ -68,12 +71,15 @@ public final class EngineSteps {
         };
     }
 
-    /** The attribute that a difference is in, or is. */
+    /** Returns the top-level attribute that a difference belongs to. */
     public static String attribute(Difference difference) {
         return difference.path().split("[.\\[]", 2)[0];
     }
 
-    /** Only the acts that the differences ask for; all of them where none is seen, for then a change was broken off. */
+    /**
+     * Returns only the steps that the differences require. An update without differences resumes an interrupted change
+     * and gets all steps.
+     */
     private static List<Step> updating(Change.Update update, String followedBy, String former) {
         List<Difference> differences = update.differences();
         Set<Part> parts = differences.isEmpty()
@@ -82,7 +88,7 @@ public final class EngineSteps {
                         .map(difference -> part(attribute(difference)))
                         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Part.class)));
         if (!former.isEmpty() && EngineSpec.rollsBack(update.after())) {
-            parts.add(Part.PROGRAMS); // it may have to be taken back
+            parts.add(Part.PROGRAMS); // may need a rollback
         }
         boolean renews = differences.stream().anyMatch(each -> each.path().equals("tls.rotation"));
         List<Step> steps = making(
@@ -112,7 +118,7 @@ public final class EngineSteps {
                                 name.equals("log_opts") && step.spec().entries().containsKey(name));
     }
 
-    /** Whether removing this difference restarts a running engine. */
+    /** Returns whether applying this difference restarts a running engine. */
     public static boolean restarts(Difference difference) {
         return switch (part(attribute(difference))) {
             case PROGRAMS, SYSTEM -> true;
@@ -144,7 +150,8 @@ public final class EngineSteps {
             steps.add(new ChangeEngineUser(address, spec));
         }
         if (parts.contains(Part.PROGRAMS)) {
-            // Another user's engine cannot be tried before it has its settings, and so not be taken back.
+            // After a change of user the engine cannot be tested until it is configured, so it cannot be rolled back
+            // either.
             steps.add(new InstallEngine(address, spec, extent.followedBy(), otherUser ? "" : extent.former()));
         }
         if (parts.contains(Part.SETTINGS)) {
@@ -165,7 +172,10 @@ public final class EngineSteps {
         return steps;
     }
 
-    /** The part in a swarm that is seen to after the engine, which then takes tasks again and tells what went wrong. */
+    /**
+     * Returns the address of the swarm node whose steps run after the engine's, or an empty string if there is none.
+     * Those steps reactivate the node and report any failure.
+     */
     private static String followed(PlanContext planned, Address address) {
         Address node = address.as("node");
         boolean stands = planned.change(node) instanceof Change.Update
@@ -176,8 +186,9 @@ public final class EngineSteps {
     }
 
     /**
-     * The version that an upgrade can be taken back to: the one that is recorded, where an earlier run may have brought the other one here
-     * already, else the one that runs. Empty where it is no other than the wanted one.
+     * Returns the version that an upgrade can roll back to. That is the version in the state if an interrupted run may
+     * already have installed the new one, and otherwise the running version. Returns an empty string if that version
+     * satisfies the desired one.
      */
     private static String former(PlanContext planned, Change.Update update) {
         Address address = update.address();

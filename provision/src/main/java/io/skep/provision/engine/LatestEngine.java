@@ -10,15 +10,16 @@ import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.facts.HostFacts;
 import java.util.List;
 
-/** Which engine a host's packages offer now: for those who want the newest one whatever it is. */
+/** Finds the newest Docker Engine version that a host's package repositories offer. */
 public final class LatestEngine {
     private LatestEngine() {}
 
     /**
-     * Its version, as an engine's {@code version} takes it, from lists of packages that are fetched anew.
+     * Updates the host's package index and returns the newest version, in the form that an engine's {@code version}
+     * attribute accepts.
      *
-     * @param host its name, for people
-     * @param id of the act, another one each time
+     * @param host the host's name, for messages
+     * @param id the ID of the detached command, which must be unique for each call
      */
     public static String of(String host, Connection connection, String id)
             throws RemoteException, InterruptedException {
@@ -28,8 +29,7 @@ public final class LatestEngine {
         List<String> versions =
                 installer.versions(connection.look(installer.offer()).out());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": there is no Docker Engine in " + installer.source()
-                    + (fetched.ok() ? "" : "; fetching the lists of packages failed: " + lastLine(fetched)));
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + (fetched.ok() ? "" : ". Updating the package index failed: " + lastLine(fetched)));
         }
         return versions.getFirst();
     }

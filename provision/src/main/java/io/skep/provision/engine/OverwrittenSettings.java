@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The settings of a host's owner that the first apply replaces. */
+/** Detects existing engine settings on a host that the first apply would overwrite. */
 public final class OverwrittenSettings {
 
-    /** Both sides of a comparison are in clear while planning, so the digest's salt does not matter. */
+    /** Both sides of a comparison are in plaintext during planning, so the digest's salt does not matter. */
     private static final Differ DIFFER = new Differ(new SecretDigest(EngineType.KIND));
 
     private static final Set<String> NO_SETTINGS = Set.of(
@@ -33,12 +33,15 @@ public final class OverwrittenSettings {
 
     private OverwrittenSettings() {}
 
-    /** The differences that an update would show. The steps treat what was observed as if it were in the state, and so does this. */
+    /**
+     * Returns the differences that an update would show. Like the steps, it treats the observed values as if they were
+     * in the state.
+     */
     public static List<Difference> differences(Entries desired, Entries observed) {
         return DIFFER.differences(EngineBlock.RESOURCE, desired, observed, observed);
     }
 
-    /** The warning for a host that has no engine, but a {@code daemon.json}. */
+    /** Returns the warning, if any, for a host that has a {@code daemon.json} but no engine. */
     static Optional<Diagnostic> ofLeftoverFile(ReadContext window, Resource engine) throws InterruptedException {
         Address host = engine.address().as("host");
         if (!(window.seen(host) instanceof Observed.Present)
@@ -55,7 +58,7 @@ public final class OverwrittenSettings {
         }
     }
 
-    /** Lists the values that are lost; empty if the differences only add. */
+    /** Returns a warning that lists the values that would be lost, or empty if the differences only add values. */
     public static Optional<Diagnostic> warning(Address engine, List<Difference> differences) {
         List<String> lines = differences.stream()
                 .filter(each ->
@@ -72,7 +75,10 @@ public final class OverwrittenSettings {
                         .withHint("To keep a value, add it to the engine block."));
     }
 
-    /** Warnings are stored in saved plans, and nothing marks the owner's values as sensitive. */
+    /**
+     * Formats a value, hiding it if it may hold a credential. Warnings are stored in saved plans, and nothing marks
+     * values found on a host as sensitive.
+     */
     private static String shown(Difference difference, Value value) {
         String text = ValuePrinter.line(value);
         return !(value instanceof Value.Nothing) && DaemonKeys.mayHoldCredential(difference.path() + " " + text)

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is wrong with what an engine's spec says of its version and of where it comes from, beyond the schema. */
+/** Validates the version and the installation source in an engine's spec beyond what the schema checks. */
 final class SourceValidator {
 
     private static final String ADDRESS = "(https?|file)://?[^\\s@'\"\\[\\]]+";
@@ -24,12 +24,11 @@ final class SourceValidator {
                 .filter(text -> !EngineVersion.understood(text))
                 .ifPresent(
                         text -> problems.add(
-                                "version is \"" + text
-                                        + "\"; write a version, its beginning (\"28.5\") or \"~> 28.5\" for 28.5 and later ones of 28"));
+                                "version \"" + text + "\" is not valid. Use a full version, a prefix (\"28.5\")" + " or a range (\"~> 28.5\" for 28.5 and later 28.x versions)"));
         Entries repository = Values.entriesOf(spec, EngineSource.REPOSITORY);
         if (!repository.entries().isEmpty()) {
             if (source.filter(EngineSource.DOCKER::equals).isEmpty()) {
-                problems.add("repository is for Docker's packages; write source = \"docker\" beside it");
+                problems.add("the repository block applies only to Docker's packages. Set source = \"docker\"");
             }
             problems.addAll(repository(repository));
         }
@@ -38,18 +37,16 @@ final class SourceValidator {
             if (source.filter(each::equals).isPresent()) {
                 problems.addAll(file(each.word(), file));
             } else if (!file.entries().isEmpty()) {
-                problems.add(each.word() + " is there, but the source is another one; write source = \"" + each.word()
-                        + "\" beside it");
+                problems.add("the " + each.word() + " block does not match the engine's source. Set source = \"" + each.word() + "\"");
             }
         }
         Entries bundle = Values.entriesOf(spec, EngineSource.BUNDLE.word());
         if (source.isEmpty() && !bundle.entries().isEmpty()) {
-            problems.add("bundle is there, and no source; write source = \"bundle\" beside it to install its engine, or"
-                    + " where else that comes from to load its images only");
+            problems.add("the bundle block requires a source. Set source = \"bundle\" to install the bundle's engine," + " or set another source to load only its images");
         } else if ((source.filter(EngineSource.BUNDLE::equals).isPresent()
                         || !bundle.entries().isEmpty())
                 && bundle.get(EngineSource.FILE) instanceof Value.Nothing) {
-            problems.add("bundle.file must be written: the file that skep bundle has made");
+            problems.add("bundle.file is required. Set it to the file that `skep bundle` created");
         }
         return problems;
     }
@@ -59,19 +56,18 @@ final class SourceValidator {
         Optional<String> url = Values.textOf(repository, EngineSource.URL);
         Optional<String> fingerprint = Values.textOf(repository, EngineSource.FINGERPRINT);
         if (url.isPresent() != fingerprint.isPresent()) {
-            problems.add("repository needs url and fingerprint together: the key is trusted only where it is that one");
+            problems.add("repository.url and repository.fingerprint must be set together." + " The signing key is trusted only if it matches the fingerprint");
         }
         url.filter(text -> !text.matches(ADDRESS))
                 .ifPresent(_ -> problems.add(
-                        "repository.url must be an address such as \"https://mirror.example.org/docker/debian\"; a user and"
-                                + " password belong into /etc/apt/auth.conf.d on the host"));
+                        "repository.url must be a URL such as \"https://mirror.example.org/docker/debian\"." + " Put credentials in /etc/apt/auth.conf.d on the host"));
         fingerprint
                 .filter(text -> !text.replace(" ", "").matches("[0-9A-Fa-f]{40}"))
                 .ifPresent(text ->
-                        problems.add("repository.fingerprint is \"" + text + "\"; it must be 40 hexadecimal digits"));
+                        problems.add("repository.fingerprint must be 40 hexadecimal digits, but is \"" + text + "\""));
         Values.textOf(repository, EngineSource.CHANNEL)
                 .filter(text -> !text.matches("[A-Za-z0-9][A-Za-z0-9._-]*"))
-                .ifPresent(text -> problems.add("repository.channel is \"" + text + "\", which is no name of a part"));
+                .ifPresent(text -> problems.add("repository.channel \"" + text + "\" is not a valid channel name"));
         return problems;
     }
 
@@ -79,15 +75,14 @@ final class SourceValidator {
         List<String> problems = new ArrayList<>();
         Optional<String> url = Values.textOf(written, EngineSource.URL);
         if (url.isPresent() == Values.textOf(written, EngineSource.FILE).isPresent()) {
-            problems.add(name + " needs one of the two: file, on this machine, or url, which the host fetches");
+            problems.add(name + " requires exactly one of file (a path on this machine) and url (downloaded by the host)");
         }
         url.filter(text -> !text.matches(ADDRESS))
-                .ifPresent(_ -> problems.add(name + ".url must be an address without a user and password, such as"
-                        + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
+                .ifPresent(_ -> problems.add(name + ".url must be a URL without credentials, such as" + " \"https://mirror.example.org/docker-28.5.2.tgz\""));
         if (Values.textOf(written, EngineSource.SHA256)
                 .filter(text -> text.matches("[0-9A-Fa-f]{64}"))
                 .isEmpty()) {
-            problems.add(name + ".sha256 must be written: the 64 digits that sha256sum prints for it");
+            problems.add(name + ".sha256 is required. Set it to the 64 hexadecimal digits that sha256sum prints for the file");
         }
         return problems;
     }

@@ -10,7 +10,7 @@ import io.skep.provision.tls.SubjectAltNames;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is wrong with the block {@code tls} of an engine beyond its schema. */
+/** Validates an engine's {@code tls} block beyond what the schema checks. */
 final class TlsValidator {
 
     private TlsValidator() {}
@@ -22,20 +22,18 @@ final class TlsValidator {
         }
         if (tls.get(EngineSpec.LISTEN) instanceof Value.Nothing) {
             problems.add(
-                    "tls does not say where the engine is to listen; write listen = \"0.0.0.0:2376\", or one address of the host");
+                    "tls.listen is required. Set listen = \"0.0.0.0:2376\", or use one of the host's addresses");
         }
         Values.textOf(tls, EngineSpec.LISTEN)
                 .filter(listen -> ListenAddress.of(listen).isEmpty())
-                .ifPresent(listen -> problems.add("tls.listen is \"" + listen
-                        + "\"; it must be an IP address of the host, with or without a port: \"10.0.0.5:2376\", or"
-                        + " \"0.0.0.0\" for all its addresses"));
+                .ifPresent(listen -> problems.add("tls.listen \"" + listen + "\" is not valid. Use an IP address of the host with an optional port, such as" + " \"10.0.0.5:2376\", or \"0.0.0.0\" for all addresses"));
         Values.textsOf(tls, EngineSpec.SANS).stream()
                 .filter(name -> !SubjectAltNames.fits(name))
                 .forEach(name ->
-                        problems.add("tls.sans has \"" + name + "\", which is neither a host name nor an IP address"));
+                        problems.add("tls.sans contains \"" + name + "\", which is neither a host name nor an IP address"));
         Values.entriesOf(spec, "options").entries().keySet().stream()
                 .filter(DaemonSettings::aboutTls)
-                .forEach(option -> problems.add("options has \"" + option + "\" beside a tls block; keep one"));
+                .forEach(option -> problems.add("\"" + option + "\" in options conflicts with the tls block. Remove one of them"));
         return problems;
     }
 }

@@ -1,6 +1,7 @@
 /**
- * Docker Engine on a host: installed, configured and given images over SSH. Commands are values, what they print is parsed without touching
- * anything, and every act may be done twice.
+ * The Docker Engine resource: its block, validation, refresh and planning. Engines are installed, configured and
+ * preloaded with images over SSH. Commands are values, their output is parsed without side effects, and every step is
+ * idempotent.
  */
 @NullMarked
 package io.skep.provision.engine;

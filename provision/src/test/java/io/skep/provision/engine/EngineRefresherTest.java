@@ -35,12 +35,12 @@ class EngineRefresherTest {
     private final PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").uses("overlay2", "/opt/docker");
 
     @AfterEach
-    void a_look_changes_nothing() {
+    void assertHostIsUnchanged() {
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void an_engine_that_is_as_asked_for_is_seen_so() throws Exception {
+    void observes_an_engine_that_matches_its_spec() throws Exception {
         written();
 
         assertThat(look(SPEC, Entries.NONE)).isInstanceOfSatisfying(Observed.Present.class, seen -> {
@@ -52,7 +52,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void what_was_asked_for_before_and_is_still_there_is_seen() throws Exception {
+    void observes_settings_that_are_only_in_the_state() throws Exception {
         written();
         Entries recorded = SPEC.with("log_driver", Values.text("local"));
         engine.host.file(EngineFiles.DAEMON, "{\"log-driver\":\"local\",\"mtu\":1400}");
@@ -65,13 +65,13 @@ class EngineRefresherTest {
     }
 
     @Test
-    void the_running_engine_is_right_about_its_version_and_folder() throws Exception {
+    void takes_version_and_data_root_from_the_running_engine() throws Exception {
         written();
         engine.binary("28.5.2").uses("overlay2", "/var/lib/docker");
 
         Entries values = values(SPEC.with("version", Values.text("28.5")), SPEC);
 
-        assertThat(values.get("version")).as("what was recorded, for it fits").isEqualTo(Values.text("20.10"));
+        assertThat(values.get("version")).as("the stored constraint, because it matches").isEqualTo(Values.text("20.10"));
         assertThat(values(SPEC.with("version", Values.text("28.5")), SPEC.with("version", Values.text("27")))
                         .get("version"))
                 .isEqualTo(Values.text("20.10.24+dfsg1"));
@@ -79,7 +79,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void no_engine_is_absent_and_so_is_one_whose_host_is() throws Exception {
+    void reports_absent_if_the_engine_or_its_host_is_missing() throws Exception {
         engine.binary("");
         assertThat(look(SPEC, SPEC)).isInstanceOf(Observed.Absent.class);
 
@@ -88,7 +88,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void a_failed_look_is_never_absence() throws Exception {
+    void never_reports_a_failed_refresh_as_absent() throws Exception {
         engine.host.silence("alpha (10.0.0.5:22) does not answer");
         assertThat(look(SPEC, SPEC)).isEqualTo(new Observed.Unreachable("alpha (10.0.0.5:22) does not answer"));
 
@@ -98,7 +98,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void an_engine_that_does_not_answer_or_cannot_start_containers_is_seen_not_running() throws Exception {
+    void reports_not_running_if_the_engine_is_stopped_or_lacks_runc() throws Exception {
         written();
         engine.withoutRunc();
         assertThat(values(SPEC, SPEC).get("running")).isEqualTo(Values.bool(false));
@@ -111,7 +111,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void a_broken_file_on_the_host_is_no_reason_to_give_up_the_plan() throws Exception {
+    void reports_an_invalid_daemon_json_as_unreachable_instead_of_failing() throws Exception {
         engine.host.file(EngineFiles.DAEMON, "{oops");
 
         assertThat(look(SPEC, SPEC))
@@ -121,7 +121,7 @@ class EngineRefresherTest {
     }
 
     @Test
-    void an_archive_is_there_when_its_images_are_or_when_it_is_recorded_and_its_file_is_gone() throws Exception {
+    void counts_an_archive_as_loaded_if_its_images_exist_or_it_is_in_the_state_and_deleted() throws Exception {
         String id = SmallArchive.write(folder.resolve("a.tar"), "a:1", "a");
         SmallArchive.write(folder.resolve("b.tar"), "b:1", "b");
         engine.host.answers(PresentImages.COMMAND, 0, id + " a:1\n");

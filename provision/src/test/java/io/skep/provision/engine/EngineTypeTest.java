@@ -37,7 +37,7 @@ class EngineTypeTest {
     private final EngineType type = new EngineType();
 
     @Test
-    void making_one_is_installing_configuring_and_loading_images() {
+    void create_installs_configures_and_loads_images() {
         List<Step> steps = type.steps(new Change.Create(ENGINE, SPEC, false), new NothingElse());
 
         assertThat(steps)
@@ -58,7 +58,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void images_are_loaded_again_when_the_plan_makes_their_archive_anew() {
+    void reloads_images_when_the_plan_rebuilds_their_archive() {
         Address archive = Address.of("archive", "web");
         Entries made = Entries.NONE.with("file", Values.text("web.tar"));
         Entries other = Entries.NONE.with("file", Values.text("other.tar"));
@@ -81,7 +81,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void one_that_was_begun_with_other_settings_loses_them() {
+    void resumed_create_removes_settings_that_are_no_longer_configured() {
         Entries seen = SPEC.with("log_driver", Values.text("local"));
         NothingElse planned = new NothingElse().sees(ENGINE, new Observed.Present(seen, Entries.NONE));
 
@@ -99,7 +99,7 @@ class EngineTypeTest {
         "'version labels preload', InstallEngine ConfigureEngine PreloadImages",
         "'',                      InstallEngine ConfigureEngine PreloadImages",
     })
-    void a_change_takes_only_the_acts_its_differences_ask_for(String paths, String acts) {
+    void update_plans_only_the_steps_that_its_differences_require(String paths, String acts) {
         List<Difference> differences = paths.isEmpty()
                 ? List.of()
                 : List.of(paths.split(" ")).stream()
@@ -112,7 +112,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void the_version_to_go_back_to_is_in_the_plan_also_where_a_run_was_broken_off_after_the_packages() {
+    void plans_the_rollback_version_even_after_an_interrupted_upgrade() {
         Entries wanted = SPEC.with("on_failure", Values.text("rollback"));
         Entries older = wanted.with("version", Values.text("19.03"));
         Entries dead = wanted.with("running", Values.bool(false));
@@ -133,7 +133,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void who_may_use_it_is_an_act_of_its_own_that_knows_who_could() {
+    void updates_users_in_a_separate_step_that_knows_the_previous_users() {
         Value both = Values.texts(List.of("ann", "bob"));
         Value one = Values.texts(List.of("ann"));
         Difference fewer = new Difference("users", both, one, false);
@@ -149,7 +149,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void live_restore_is_refused_where_the_host_is_to_be_in_a_swarm() {
+    void rejects_live_restore_on_a_swarm_member() {
         Entries on = Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true)))));
         Diagnostics problems = new Diagnostics();
 
@@ -164,7 +164,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void images_that_are_no_longer_asked_for_stay() {
+    void keeps_images_that_are_no_longer_configured() {
         Entries without = SPEC.with("preload", Value.NOTHING);
         Difference gone = new Difference("preload", SPEC.get("preload"), Value.NOTHING, false);
 
@@ -173,7 +173,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void on_a_host_that_stays_the_settings_are_taken_back() {
+    void delete_removes_the_settings_from_a_host_that_remains() {
         NothingElse planned = present().changes(new Change.Delete(HOST, driver("generic"), "gone"));
 
         assertThat(type.steps(new Change.Delete(ENGINE, SPEC, "gone"), planned))
@@ -183,7 +183,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void on_a_host_that_is_destroyed_or_gone_or_silent_there_is_nothing_to_do() {
+    void delete_has_no_steps_if_the_host_is_destroyed_absent_or_unreachable() {
         Change.Delete delete = new Change.Delete(ENGINE, SPEC, "gone");
 
         assertThat(type.steps(delete, present().changes(new Change.Delete(HOST, driver("lab"), "gone"))))
@@ -199,7 +199,7 @@ class EngineTypeTest {
     }
 
     @Test
-    void nothing_is_done_for_what_is_as_it_should_be() {
+    void no_op_and_forget_have_no_steps() {
         assertThat(type.steps(new Change.NoOp(ENGINE), new NothingElse())).isEmpty();
         assertThat(type.steps(new Change.Forget(ENGINE, "gone"), new NothingElse()))
                 .isEmpty();

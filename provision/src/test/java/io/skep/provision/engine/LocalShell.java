@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Runs commands for hosts by a real shell, with programs of the test's own in place of the machine's.
+ * Runs host commands in a real local shell, with stub programs in place of the machine's own.
  *
- * @param folder in which they run, and which holds those programs
+ * @param folder the working directory, which also holds the stubs
  */
 public record LocalShell(Path folder) {
 
-    /** What came of a command; errors are printed among the rest. */
+    /** The result of a command. Standard error is merged into the output. */
     public record Ended(int exit, String printed) {}
 
-    /** Has a program do what a few lines of shell say. */
+    /** Installs a stub program that runs a shell script. */
     public void program(String name, String script) throws IOException {
         Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -27,7 +27,7 @@ public record LocalShell(Path folder) {
         return run(command.line());
     }
 
-    /** The same for a command's line that was changed for the test, as one that names files of a host must be. */
+    /** Runs a command line. Tests use this for commands whose host paths they had to rewrite. */
     public Ended run(String line) throws IOException, InterruptedException {
         ProcessBuilder shell =
                 new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);

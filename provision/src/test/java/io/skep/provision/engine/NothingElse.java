@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A plan with nothing in it but what a test puts in. */
+/** A {@link PlanContext} that contains only what a test adds to it. */
 public final class NothingElse implements PlanContext {
 
     private final TreeMap<Address, Observed> seen = new TreeMap<>();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An engine from an archive of its programs on one real host, told in order. */
+/** Tests installing an engine from an archive of static binaries on one real host. The tests run in order. */
 @Tag("slow")
 @Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -66,7 +66,7 @@ class RealArchiveTest {
 
     @Test
     @Order(1)
-    void an_archive_with_another_sum_leaves_nothing_on_the_host() throws Exception {
+    void checksum_mismatch_leaves_nothing_on_the_host() throws Exception {
         assertThatThrownBy(() -> install(spec("file", "old.tgz", "0".repeat(64))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("real: old.tgz is not the file that is asked for");
@@ -81,7 +81,7 @@ class RealArchiveTest {
 
     @Test
     @Order(2)
-    void an_archive_of_this_machine_is_brought_to_the_host_and_containers_run() throws Exception {
+    void uploads_a_local_archive_and_runs_containers() throws Exception {
         Entries spec = spec("file", "old.tgz", sum("old")).with("labels", Values.textEntries(Map.of("size", "small")));
 
         install(spec);
@@ -97,7 +97,7 @@ class RealArchiveTest {
 
     @Test
     @Order(3)
-    void another_archive_is_a_difference_and_takes_its_place() throws Exception {
+    void detects_a_different_archive_and_replaces_the_engine() throws Exception {
         Entries spec = spec("url", "file:///srv/new.tgz", sum("new"));
         assertThat(Values.entriesOf(present(spec).values(), "archive").get("sha256"))
                 .isEqualTo(Values.text("another"));
@@ -111,7 +111,7 @@ class RealArchiveTest {
 
     @Test
     @Order(4)
-    void uninstalling_twice_leaves_the_data_and_nothing_else() throws Exception {
+    void uninstalling_twice_leaves_only_the_data() throws Exception {
         for (int times = 0; times < 2; times++) {
             world.nextAct();
             new UninstallEngine(ENGINE, spec("url", "file:///srv/new.tgz", sum("new"))).run(world);

@@ -19,13 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An installation on a real host that is kept waiting, or loses its connection, ends whole in one run. */
+/**
+ * Tests that an installation on a real host completes in one run even if it must wait for a lock or loses its
+ * connection.
+ */
 @Tag("slow")
 @Tag("engines")
 class RealDisturbanceTest {
     private static final Address ENGINE = Address.of("engine", "real");
 
-    /** Takes a record lock as apt and dpkg do, and keeps it until apt was heard to miss it. */
+    /** Takes a record lock as apt and dpkg do, and holds it until apt reports that it could not get the lock. */
     private static final String HOLDER = """
             cat > /root/holder <<'END'
             use Fcntl;
@@ -38,7 +41,7 @@ class RealDisturbanceTest {
             until [ -e /run/held ]; do sleep 0.1; done
             """;
 
-    /** Ends all sessions once, when the packages are unpacked and not set up. */
+    /** Kills all SSH sessions once, when the packages are unpacked but not yet configured. */
     private static final String CUTTER = """
             cat > /root/cutter <<'END'
             [ "$DPKG_HOOK_ACTION" = configure ] && [ -e /usr/sbin/dockerd ] && [ ! -e /run/cut ] && pkill -9 -f 'sshd: admi[n]' && touch /run/cut
@@ -58,7 +61,7 @@ class RealDisturbanceTest {
                 "/var/lib/dpkg/lock-frontend",
                 "/var/lib/dpkg/lock"
             })
-    void each_lock_of_apt_is_waited_for(String lock) throws Exception {
+    void waits_for_each_apt_lock(String lock) throws Exception {
         String lists = lock.contains("lists") ? "touch -d '2 days ago' /var/lib/apt/lists/partial\n" : "";
 
         assertThat(installed(lists + HOLDER.replace("LOCK", lock), "/run/missed"))
@@ -66,11 +69,14 @@ class RealDisturbanceTest {
     }
 
     @Test
-    void a_connection_that_is_cut_in_the_middle_is_made_again() throws Exception {
+    void reconnects_if_the_connection_drops_during_the_installation() throws Exception {
         assertThat(installed(CUTTER, "/run/cut")).anyMatch(line -> line.startsWith("Setting up docker.io"));
     }
 
-    /** What was said while an engine was installed; the file {@code proof} shows that the disturbance was met. */
+    /**
+     * Installs an engine and returns the progress messages. The file {@code markerFile} proves that the disturbance
+     * occurred.
+     */
     private List<String> installed(String disturbance, String proof) throws Exception {
         try (LabHost host = LabHost.start("disturbed", folder);
                 SshConnections connections = new SshConnections(Optional.empty())) {

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An engine on a real host that was just made: its mirror fails first, then cloud-init is still at work with apt. */
+/**
+ * Tests installing an engine on a newly created real host, first with a failing mirror and then while cloud-init is
+ * still using apt.
+ */
 @Tag("slow")
 @Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -51,7 +54,7 @@ class RealFreshHostTest {
             mkdir -p /var/cache/apt/archives/partial
             """;
 
-    /** Takes the place of cloud-init, whose work is done at first. */
+    /** Installs a cloud-init stub that initially reports that it has finished. */
     private static final String CLOUD_INIT = """
             touch /run/set-up
             cat > /usr/bin/cloud-init <<'END'
@@ -62,7 +65,7 @@ class RealFreshHostTest {
             chmod +x /usr/bin/cloud-init
             """;
 
-    /** Cloud-init is at work: until it is done, packages are half installed. */
+    /** Simulates a running cloud-init, which leaves packages half installed until it finishes. */
     private static final String AT_WORK = """
             rm -r /etc/apt/apt.conf.d/99mirror /var/cache/apt/archives
             mv /root/archives /var/cache/apt/archives
@@ -96,7 +99,7 @@ class RealFreshHostTest {
 
     @Test
     @Order(1)
-    void a_mirror_that_answers_404_is_told_of_and_nothing_is_left_on_the_host() {
+    void reports_a_404_from_the_mirror_and_leaves_nothing_on_the_host() {
         host.inside(MIRROR);
 
         assertThatThrownBy(RealFreshHostTest::install)
@@ -109,7 +112,7 @@ class RealFreshHostTest {
 
     @Test
     @Order(2)
-    void cloud_init_is_waited_for_and_one_run_suffices() throws Exception {
+    void waits_for_cloud_init_and_succeeds_in_one_run() throws Exception {
         host.inside(AT_WORK);
 
         install();

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A repository as Docker's own, on one host, and an engine from it on another: refused as long as anything is wrong with it, then moved to and upgraded. */
+/**
+ * Tests installing an engine from a replica of Docker's repository on a second host. The repository is rejected while
+ * anything is wrong with it. Then the engine is migrated to it and upgraded.
+ */
 @Tag("slow")
 @Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -74,19 +77,19 @@ class RealRepositoryTest {
 
     @Test
     @Order(1)
-    void a_key_with_another_fingerprint_is_never_trusted() throws Exception {
+    void rejects_a_key_with_a_different_fingerprint() throws Exception {
         String other = "0".repeat(40);
 
         assertThatThrownBy(() -> install(spec("20.10", other)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("real: there is no Docker Engine", "is not trusted", fingerprint, other);
+                .hasMessageContainingAll("real: Docker Engine is not available", "is not trusted", fingerprint, other);
 
         assertThat(host.inside(LEFT)).isEmpty();
     }
 
     @Test
     @Order(2)
-    void lists_signed_by_another_key_are_refused_and_apts_sources_are_as_before() throws Exception {
+    void rejects_an_index_signed_by_another_key_and_restores_apt_sources() throws Exception {
         repository.inside("/srv/make/sign stranger@example.org");
 
         assertThatThrownBy(() -> install(spec("20.10", fingerprint)))
@@ -98,7 +101,7 @@ class RealRepositoryTest {
 
     @Test
     @Order(3)
-    void lists_that_have_expired_are_refused() throws Exception {
+    void rejects_an_expired_index() throws Exception {
         repository.inside("/srv/make/sign docker@example.org \"Valid-Until: $(date -Rud '2 days ago')\"");
 
         assertThatThrownBy(() -> install(spec("20.10", fingerprint)))
@@ -110,7 +113,7 @@ class RealRepositoryTest {
 
     @Test
     @Order(4)
-    void a_tampered_package_leaves_the_engine_that_is_there_as_it_is() throws Exception {
+    void tampered_package_leaves_the_existing_engine_unchanged() throws Exception {
         install(Entries.of(Map.of("version", Values.text("20.10"))));
         SmallArchive.write(folder.resolve("small.tar"), "small:1", "one");
         new PreloadImages(ENGINE, Entries.of(Map.of("preload", Values.texts(List.of("small.tar"))))).run(world);
@@ -132,7 +135,7 @@ class RealRepositoryTest {
 
     @Test
     @Order(5)
-    void dockers_packages_take_the_place_of_the_distributions_and_containers_stay() throws Exception {
+    void docker_packages_replace_distribution_packages_and_keep_containers() throws Exception {
         Entries spec = spec("20.10", fingerprint);
         assertThat(present(spec).values().get("source")).isEqualTo(Values.text("distribution"));
 
@@ -147,7 +150,7 @@ class RealRepositoryTest {
 
     @Test
     @Order(6)
-    void the_engine_is_upgraded_within_a_range_and_taken_down_again() throws Exception {
+    void upgrades_within_a_range_and_downgrades_again() throws Exception {
         install(spec("~> 26.0", fingerprint));
         assertThat(host.inside("docker version -f '{{.Server.Version}}'")).startsWith("26.1.");
 
@@ -158,7 +161,7 @@ class RealRepositoryTest {
 
     @Test
     @Order(7)
-    void the_distributions_packages_come_back_where_they_are_asked_for() throws Exception {
+    void switches_back_to_distribution_packages_when_configured() throws Exception {
         install(Entries.of(Map.of("version", Values.text("20.10"), "source", Values.text("distribution"))));
 
         assertThat(host.inside("apt-mark showhold")).contains("docker.io").doesNotContain("docker-ce");
@@ -167,11 +170,11 @@ class RealRepositoryTest {
 
     @Test
     @Order(8)
-    void an_engine_of_another_source_than_its_block_says_is_not_uninstalled() throws Exception {
+    void does_not_uninstall_an_engine_from_a_different_source() throws Exception {
         world.nextAct();
         new UninstallEngine(ENGINE, spec("20.10", fingerprint)).run(world);
 
-        assertThat(world.said().getLast()).startsWith("warning: the engine of real stays");
+        assertThat(world.said().getLast()).startsWith("warning: the engine on real was not uninstalled");
         assertThat(host.inside("docker ps -a --format '{{.Names}}'")).isEqualTo("kept");
     }
 

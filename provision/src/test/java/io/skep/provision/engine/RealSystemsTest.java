@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The same engine block on real hosts of several systems; the usual one has {@link io.skep.provision.engine.daemon.RealEngineTest}. */
+/**
+ * Tests the same engine block on real hosts with several operating systems. {@link
+ * io.skep.provision.engine.daemon.RealEngineTest} covers the default system.
+ */
 @Tag("slow")
 @Tag("systems")
 class RealSystemsTest {
@@ -35,7 +38,7 @@ class RealSystemsTest {
     private static final Address ENGINE = Address.of("engine", "real");
     private static final EngineType TYPE = new EngineType();
 
-    /** Makes an image of the host's own program for people who greet, and has a container of it greet. */
+    /** Builds an image from the host's {@code echo} and runs a container that prints a message. */
     private static final String GREETING = "tar -chf - /bin/echo $(ldd /bin/echo | grep -o '/[^ ]*') 2> /dev/null |"
             + " docker import - greeting:1 > /dev/null && docker run --rm greeting:1 /bin/echo it runs";
 
@@ -48,7 +51,7 @@ class RealSystemsTest {
         "trixie, lab-image.sh, systemd, 26.1.5",
         "sid, scripted-image.sh, sysvinit, 2"
     })
-    void an_engine_is_installed_changed_and_let_go(String suite, String recipe, String init, String version)
+    void installs_reconfigures_and_unconfigures_an_engine(String suite, String recipe, String init, String version)
             throws Exception {
         Entries spec = spec("small");
         try (LabHost host = LabHost.start(image(suite, recipe), "real", folder);
@@ -88,7 +91,10 @@ class RealSystemsTest {
                 "environment", Values.textEntries(Map.of("CANARY", "it's \"quoted\"")))));
     }
 
-    /** Made by {@code ./dev} before the tests, else here and now; its name is the last that the recipe prints. */
+    /**
+     * Returns the image's name, which is the last line that the build script prints. Builds the image unless {@code
+     * ./dev} did so before the tests.
+     */
     private static String image(String suite, String recipe) {
         String printed = Local.run("bash", System.getProperty("skep.home") + "/bin/" + recipe, suite);
         return printed.lines().reduce("", (_, line) -> line);

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** Makes an archive, as docker save would, of an image that holds one file. */
+/** Creates an archive in {@code docker save} format of an image that holds one file. */
 public final class SmallArchive {
 
     private SmallArchive() {}
 
-    /** Writes the archive and gives the image's identifier. */
+    /** Writes the archive and returns the image's ID. */
     public static String write(Path file, String tag, String content) throws IOException {
         byte[] layer = tar(new TreeMap<>(Map.of("content", content.getBytes(StandardCharsets.UTF_8))));
         String config = """
@@ -45,7 +45,7 @@ public final class SmallArchive {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 TarArchiveEntry entry = new TarArchiveEntry(file.getKey());
-                // As in those of docker save, so that the same images are the same file.
+                // A fixed time, as in docker save, so that identical images produce identical files.
                 entry.setModTime(0);
                 entry.setSize(file.getValue().length);
                 tar.putArchiveEntry(entry);

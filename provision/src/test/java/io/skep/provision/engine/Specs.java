@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Specs and problems as the host's block would get them. */
+/** Builds engine specs and diagnostics the same way a host block does. */
 public final class Specs {
 
     static final SourceRange PLACE = new SourceRange("main.hcl", new SourcePosition(7, 3, 0), new SourcePosition(7, 9, 6));
 
     private Specs() {}
 
-    /** The spec of a block that has nothing wrong with it. */
+    /** Returns the spec of a block, asserting that the block is valid. */
     public static Entries of(Entries body) {
         assertThat(problems(body)).isEmpty();
         return resource(body, new TreeSet<>()).spec();
@@ -30,14 +30,14 @@ public final class Specs {
         return EngineType.resource(Address.of("host", "real"), body, needs, PLACE, PLACE, new Diagnostics());
     }
 
-    /** What is wrong with a block. */
+    /** Returns the details of a block's diagnostics. */
     public static List<String> problems(Entries body) {
         Diagnostics problems = new Diagnostics();
         EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), PLACE, PLACE, problems);
         return problems.list().stream().map(Diagnostic::detail).toList();
     }
 
-    /** What is said of a block without refusing it. */
+    /** Returns a block's warnings, asserting that it has no errors. */
     public static List<Diagnostic> warnings(Entries body) {
         Diagnostics problems = new Diagnostics();
         EngineType.resource(Address.of("host", "real"), body, new TreeSet<>(), PLACE, PLACE, problems);

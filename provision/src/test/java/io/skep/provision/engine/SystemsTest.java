@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which installer a system gets, told from its own os-release(5) by the very command that a host is asked with. */
+/** Tests which installer each system gets. Its os-release(5) file is read with the same command that runs on hosts. */
 class SystemsTest {
 
     @TempDir
@@ -43,7 +43,7 @@ class SystemsTest {
                 "NAME=\"Arch Linux\";ID=arch;BUILD_ID=rolling | systemd | pacman | arch | Arch's own packages, which keep one version at a time",
                 "NAME=\"Flatcar Container Linux by Kinvolk\";ID=flatcar;ID_LIKE=coreos;VERSION_ID=4230.2.1 | systemd | '' | flatcar 4230.2.1 | packages: on Flatcar it is a part of the system",
             })
-    void a_system_gets_its_own_installer(String release, String init, String tool, String shown, String source)
+    void selects_the_installer_for_each_system(String release, String init, String tool, String shown, String source)
             throws Exception {
         HostFacts facts = facts(release, init, tool);
 
@@ -53,12 +53,12 @@ class SystemsTest {
 
     @ParameterizedTest
     @CsvSource({"raspbian, systemd, apt-get", "fedora, systemd, ''", "alpine, busybox, apk", "rocky, sysvinit, yum"})
-    void others_get_none(String system, String init, String tool) throws Exception {
+    void finds_no_installer_for_unsupported_systems(String system, String init, String tool) throws Exception {
         assertThat(Installers.find(facts("ID=" + system, init, tool))).isEmpty();
     }
 
     @Test
-    void flatcars_engine_is_not_replaced() throws Exception {
+    void does_not_replace_the_engine_on_flatcar() throws Exception {
         EngineInstaller flatcar =
                 Installers.find(facts("ID=flatcar", "systemd", "")).orElseThrow();
 
@@ -66,7 +66,7 @@ class SystemsTest {
         assertThat(flatcar.versions("")).isEmpty();
     }
 
-    /** What this machine says of itself comes first, so that the test's words count. */
+    /** Returns the facts of a system. The test's values come last, so that they override those of this machine. */
     private HostFacts facts(String release, String init, String tool) throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("os-release"), release.replace(';', '\n') + "\n");
         Process shell = new ProcessBuilder(

@@ -1,4 +1,4 @@
-/** Tests of engines: on hosts in memory, and on a real one. */
+/** Tests of the engine resource, on in-memory hosts and on real ones. */
 @NullMarked
 package io.skep.provision.engine;
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class ContainerCheck {
 
-    /** The check could not be run, which says nothing about the engine. */
+    /** The exit status if the check could not run, which says nothing about the engine. */
     private static final int INCONCLUSIVE = 3;
 
     private static final String SCRIPT = """
@@ -43,13 +43,16 @@ public final class ContainerCheck {
 
     private ContainerCheck() {}
 
-    /** The check with further options of {@code docker run}. */
+    /** Returns the check command with additional options for {@code docker run}. */
     static Command command(List<String> options) {
         Stream<String> words = Stream.concat(Stream.of("sh", "-c", SCRIPT, "sh"), options.stream());
         return Command.changing(words.toArray(String[]::new)).within(Duration.ofMinutes(5));
     }
 
-    /** Why the engine starts no container; empty if it starts one. */
+    /**
+     * Runs the check and returns why the container did not start. Returns empty if it started or the check was
+     * inconclusive.
+     */
     public static Optional<String> failure(EngineHost host, List<String> options)
             throws RemoteException, InterruptedException {
         CommandResult output = host.connection().run(command(options));

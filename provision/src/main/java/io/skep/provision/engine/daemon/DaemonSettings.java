@@ -19,15 +19,15 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A spec's part in {@code /etc/docker/daemon.json}. Keys that the spec names are skep's; all others belong to somebody else and stay.
- * Names: Docker's reference of dockerd, "Daemon configuration file".
+ * Maps an engine's spec to and from {@code /etc/docker/daemon.json}. skep manages the keys that the spec sets and
+ * preserves all others. Key names follow "Daemon configuration file" in Docker's dockerd reference.
  */
 public final class DaemonSettings {
 
     private static final String LABELS = "labels";
     private static final String OPTIONS = "options";
 
-    /** Attributes that are one key of the file each; their names there. */
+    /** Maps each attribute that corresponds to a single {@code daemon.json} key to that key. */
     private static final Map<String, String> KEYS = Map.of(
             "storage_driver",
             "storage-driver",
@@ -46,11 +46,11 @@ public final class DaemonSettings {
             LABELS,
             LABELS);
 
-    /** Keys that a running engine takes over when it is told to reload. */
+    /** The keys that a running engine applies on reload. */
     private static final Set<String> RELOADABLE =
             Set.of(LABELS, "registry-mirrors", "insecure-registries", "debug", "live-restore");
 
-    /** What an engine with certificates is told of them. */
+    /** The keys that point a TLS-enabled engine to its certificates and private key. */
     private static final SortedMap<String, String> FILES = Collections.unmodifiableSortedMap(new TreeMap<>(
             Map.of("tlscacert", TlsFiles.AUTHORITIES, "tlscert", TlsFiles.CERTIFICATE, "tlskey", TlsFiles.KEY)));
 
@@ -58,7 +58,7 @@ public final class DaemonSettings {
 
     private DaemonSettings() {}
 
-    /** The attribute that stands for a key of the file. */
+    /** Returns the attribute that corresponds to a {@code daemon.json} key, if any. */
     public static Optional<String> attributeOf(String key) {
         return KEYS.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(key))
@@ -66,16 +66,16 @@ public final class DaemonSettings {
                 .findFirst();
     }
 
-    /** The key of the file that an attribute stands for. */
+    /** Returns the {@code daemon.json} key that corresponds to an attribute, if any. */
     public static Optional<String> keyOf(String attribute) {
         return Optional.ofNullable(KEYS.get(attribute));
     }
 
     /**
-     * The file as it should be.
+     * Returns the desired content of {@code daemon.json}.
      *
-     * @param current what it is now; not changed
-     * @param dropped what an earlier spec had and this one has no more
+     * @param current the current content, which is not modified
+     * @param dropped the settings of the previous spec that this spec no longer has
      */
     public static ObjectNode merged(ObjectNode current, Entries spec, Entries dropped) {
         ObjectNode merged = current.deepCopy();
@@ -90,7 +90,7 @@ public final class DaemonSettings {
         });
         Values.entriesOf(spec, OPTIONS).entries().forEach((key, value) -> put(merged, key, JsonValues.of(value)));
         LogLimit.follow(current, merged, spec);
-        labels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(dropped, LABELS));
+        mergeLabels(merged, Values.textMapOf(spec, LABELS), Values.entriesOf(dropped, LABELS));
         if (spec.get(EngineSpec.TLS) instanceof Entries) {
             put(merged, VERIFY, merged.booleanNode(true));
             FILES.forEach((key, path) -> put(merged, key, merged.stringNode(path)));
@@ -102,8 +102,8 @@ public final class DaemonSettings {
     }
 
     /**
-     * The part of the file that a spec is about, named as in a spec. Of labels and options only those keys count that the spec has: the others
-     * are somebody else's.
+     * Returns the file's values for the attributes that a spec sets, under their attribute names. Labels and options
+     * that the spec does not set are unmanaged and left out.
      */
     public static Entries seen(ObjectNode file, Entries asked) {
         TreeMap<String, Value> seen = new TreeMap<>();
@@ -112,7 +112,7 @@ public final class DaemonSettings {
                 seen.put(
                         name,
                         name.equals(LABELS)
-                                ? labels(file, Values.entriesOf(asked, LABELS))
+                                ? observeLabels(file, Values.entriesOf(asked, LABELS))
                                 : JsonValues.read(file.path(key)));
             }
         });
@@ -126,19 +126,19 @@ public final class DaemonSettings {
         return new Entries(seen);
     }
 
-    /** Whether a key of the file is about certificates. */
+    /** Returns whether a {@code daemon.json} key configures TLS. */
     public static boolean aboutTls(String key) {
         return key.equals(VERIFY) || FILES.containsKey(key) || key.equals(EngineSpec.TLS);
     }
 
-    /** Whether a file says that clients need a certificate, and where the engine's own is. */
+    /** Returns whether the file requires client certificates and refers to the TLS files that skep writes. */
     public static boolean asksForCertificates(ObjectNode file) {
         return file.path(VERIFY).asBoolean(false)
                 && FILES.entrySet().stream()
                         .allMatch(each -> file.path(each.getKey()).asString("").equals(each.getValue()));
     }
 
-    /** The keys in which two files differ. */
+    /** Returns the keys whose values differ between two files. */
     public static Set<String> changed(ObjectNode before, ObjectNode after) {
         TreeSet<String> keys = new TreeSet<>();
         before.propertyNames().forEach(keys::add);
@@ -147,7 +147,7 @@ public final class DaemonSettings {
         return keys;
     }
 
-    /** Whether a running engine takes over a change of these keys without being restarted. */
+    /** Returns whether a running engine can apply changes to all these keys without a restart. */
     public static boolean reloadable(Set<String> keys) {
         return RELOADABLE.containsAll(keys);
     }
@@ -158,7 +158,7 @@ public final class DaemonSettings {
         }
     }
 
-    private static void labels(ObjectNode file, SortedMap<String, String> wanted, Entries dropped) {
+    private static void mergeLabels(ObjectNode file, SortedMap<String, String> wanted, Entries dropped) {
         if (wanted.isEmpty() && dropped.entries().isEmpty()) {
             return;
         }
@@ -183,7 +183,7 @@ public final class DaemonSettings {
         }
     }
 
-    private static Entries labels(ObjectNode file, Entries asked) {
+    private static Entries observeLabels(ObjectNode file, Entries asked) {
         TreeMap<String, String> labels = new TreeMap<>();
         for (JsonNode label : file.path(LABELS)) {
             String[] parts = label.asString("").split("=", 2);

@@ -10,16 +10,23 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Has a host's dockerd parse a candidate {@code daemon.json}, without writing the file or touching the running engine. */
+/**
+ * Validates a candidate {@code daemon.json} with the host's dockerd, without writing the file or affecting the running
+ * engine.
+ */
 public final class DaemonValidation {
 
     /**
-     * dockerd before 23.0 has no {@code --validate}. It does load and validate its configuration first, and sets up logging next. So it gets a log
-     * level that cannot exist: it always exits there, and complains about the level only if all else was accepted.
+     * An invalid log level that emulates {@code --validate}, which dockerd lacks before 23.0. dockerd loads and
+     * validates its configuration before it sets up logging. With this level it always exits at that point, and it
+     * complains about the level only if it accepted everything else.
      */
     private static final String NO_SUCH_LEVEL = "skep-validation";
 
-    /** Reads two lines: the candidate, then the candidate with the impossible log level. Standard input keeps secrets out of argument lists. */
+    /**
+     * Reads two lines from standard input: the candidate, then the candidate with the invalid log level. Standard input
+     * keeps secrets out of argument lists.
+     */
     public static final Command COMMAND = Command.reading("sh", "-c", """
             IFS= read -r candidate && IFS= read -r aborting || exit 2
             if dockerd --help | grep -q -- '--validate'; then
@@ -34,7 +41,7 @@ public final class DaemonValidation {
 
     private DaemonValidation() {}
 
-    /** dockerd's reason for rejecting the file; empty if it accepts it. */
+    /** Returns dockerd's reason for rejecting the file, or empty if the file is valid. */
     public static Optional<String> rejection(ReadOnlyConnection host, ObjectNode daemon) throws RemoteException, InterruptedException {
         String level = daemon.path("log-level").asString("");
         if (!LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
@@ -47,7 +54,7 @@ public final class DaemonValidation {
         }
         if (output.exit() != 1) {
             throw new RemoteException(
-                    "dockerd did not validate the settings: " + (output.out() + output.err()).strip(), false);
+                    "dockerd could not validate the settings: " + (output.out() + output.err()).strip(), false);
         }
         return Optional.of(
                 output.out().strip().replace("unable to configure the Docker daemon with file /dev/stdin: ", ""));

@@ -15,17 +15,23 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The group of a host whose members use its engine without being root. Packages of the engine make it. Members whom nobody named here stay. */
+/**
+ * Manages the members of a host's {@code docker} group, who may use the engine without being root. The engine's
+ * packages create the group. Members that no spec lists are left alone.
+ */
 public final class DockerGroup {
 
     private static final String NAME = "docker";
 
-    /** Reads who is in it: see group(5). */
+    /** Prints the group's entry in the format of group(5). */
     public static final Command READING = Command.reading("getent", "group", NAME);
 
     private DockerGroup() {}
 
-    /** Those of its members who are or were asked for; nothing where there is none. Asks the host only where somebody is or was. */
+    /**
+     * Returns the members that the configuration or the state lists, or an absent value if there are none. Queries the
+     * host only if either lists a user.
+     */
     public static Value seen(ReadOnlyConnection host, RefreshTarget target) throws RemoteException, InterruptedException {
         SortedSet<String> ours = named(target.wanted().orElse(Entries.NONE));
         ours.addAll(named(target.recorded().orElse(Entries.NONE)));
@@ -35,12 +41,12 @@ public final class DockerGroup {
         return ours.isEmpty() ? Value.NOTHING : Values.texts(List.copyOf(ours));
     }
 
-    /** The users whom a spec names. */
+    /** Returns the users that a spec lists. */
     public static SortedSet<String> named(Entries spec) {
         return new TreeSet<>(Values.textsOf(spec, EngineSpec.USERS));
     }
 
-    /** Takes users in; none of them where the host does not know one. */
+    /** Adds the users to the group. Adds none of them if one does not exist on the host. */
     public static void admit(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
         SortedSet<String> missing = new TreeSet<>(users);
         if (!missing.isEmpty()) {
@@ -52,7 +58,7 @@ public final class DockerGroup {
         }
     }
 
-    /** Fails if the host does not know one of the users. */
+    /** Fails if any of the users does not exist on the host. */
     public static void checkExist(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
         List<String> unknown = new ArrayList<>();
         for (String user : users) {
@@ -61,12 +67,11 @@ public final class DockerGroup {
             }
         }
         if (!unknown.isEmpty()) {
-            throw new UserError(host.name() + ": there is no user " + String.join(", ", unknown)
-                    + ", who is to use docker. Make the user there, or take it out of users, and apply again");
+            throw new UserError(host.name() + ": cannot add " + String.join(", ", unknown) + " to the docker group: no such user." + " Create the user on the host or remove it from users, then run `skep apply` again");
         }
     }
 
-    /** Takes out those of the users who are in it. */
+    /** Removes the users from the group, skipping those who are not members. */
     public static void dismiss(EngineHost host, SortedSet<String> users) throws RemoteException, InterruptedException {
         SortedSet<String> leaving = new TreeSet<>(users);
         if (!leaving.isEmpty()) {
@@ -77,7 +82,7 @@ public final class DockerGroup {
         }
     }
 
-    /** Reads whether there is such a user. */
+    /** Returns a command that succeeds if the user exists. */
     public static Command knowing(String user) {
         return Command.reading("getent", "passwd", user);
     }
@@ -90,7 +95,7 @@ public final class DockerGroup {
         return small(facts) ? Command.changing("delgroup", user, NAME) : Command.changing("gpasswd", "-d", user, NAME);
     }
 
-    /** Alpine has BusyBox's programs for it. */
+    /** Returns whether the host is Alpine, which manages groups with BusyBox's commands. */
     private static boolean small(HostFacts facts) {
         return facts.packages().equals("apk");
     }

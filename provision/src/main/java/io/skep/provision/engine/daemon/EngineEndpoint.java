@@ -5,17 +5,17 @@ import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.util.Optional;
 
-/** Where clients with certificates find an engine. */
+/** Computes the address at which TLS clients reach an engine. */
 public final class EngineEndpoint {
 
     private EngineEndpoint() {}
 
     /**
-     * The address as {@code DOCKER_HOST} wants it: the one the engine listens on, or that of its host where it listens on all. Empty for an engine
-     * without certificates.
+     * Returns the address in {@code DOCKER_HOST} format, or empty if the engine does not use TLS. It is the engine's
+     * listen address, or the host's address if the engine listens on all addresses.
      *
-     * @param spec of the engine, as it is recorded
-     * @param host outputs of its host
+     * @param spec the engine's spec from the state
+     * @param host the outputs of the engine's host
      */
     public static Optional<String> of(Entries spec, Entries host) {
         return EngineSpec.listen(spec)

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The files that tell an engine how to run. Before they are changed what was there is kept on the host; that copy is
- * removed once the engine runs with the new ones, or put back. While it is there a change is not finished, whoever died.
+ * The configuration files of an engine. They are backed up on the host before a change. The backup is deleted once the
+ * engine runs with the new files, or restored if it does not. As long as the backup exists the change counts as
+ * unfinished, no matter which process crashed.
  *
- * @param daemon what daemon.json says; an empty object where there is none
- * @param dropIn the file with the environment of the service, see {@link EnvironmentFile}; empty where there is none
- * @param tls where it listens for clients with certificates, and its own
+ * @param daemon the content of {@code daemon.json}, or an empty object if the file does not exist
+ * @param dropIn the content of the service's {@link EnvironmentFile}, or empty if the file does not exist
+ * @param tls the TLS listen address and certificates
  */
 public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     /** The directory that holds every installed version of the static binaries. */
@@ -33,7 +34,7 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
     public static final String DROP_IN = "/etc/systemd/system/docker.service.d/skep.conf";
     static final String KEPT = "/var/lib/skep/engine-before";
 
-    /** All of them. */
+    /** The paths of all configuration files. */
     public static final List<String> PATHS = Stream.concat(
                     Stream.of(DAEMON, DROP_IN, EnvironmentFile.EXPORTS), TlsFiles.ALL.stream())
             .toList();
@@ -43,7 +44,9 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             + TlsFiles.SOCKET + " ca.pem=" + TlsFiles.AUTHORITIES + " server.pem=" + TlsFiles.CERTIFICATE
             + " server-key.pem=" + TlsFiles.KEY + " 10-machine.conf=" + TlsFiles.MACHINE;
 
-    /** Keeps what is there, unless an unfinished change has kept what was there before it. The folder appears whole. */
+    /**
+     * Backs up the files, unless a backup from an unfinished change exists. The backup directory is created atomically.
+     */
     public static final Command KEEP = Command.changing("sh", "-c", """
             set -e
             [ ! -e %1$s ] || exit 0
@@ -56,7 +59,7 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             mv %1$s.new %1$s
             """.formatted(KEPT, PAIRS));
 
-    /** Puts back what was kept, through the link if daemon.json is one. */
+    /** Restores the backup. If {@code daemon.json} is a symbolic link, its target is restored. */
     public static final Command RESTORE = Command.changing("sh", "-c", """
             set -e
             [ -e %1$s ] || exit 0
@@ -76,21 +79,20 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
             rm -rf %1$s
             """.formatted(KEPT, PAIRS));
 
-    /** Forgets what was kept: the change is finished. */
+    /** Deletes the backup, which marks the change as finished. */
     public static final Command FORGET = Command.changing("rm", "-rf", KEPT);
 
-    /** Reads them. */
+    /** Reads the files from a host. */
     public static EngineFiles of(ReadOnlyConnection host, String name) throws RemoteException, InterruptedException {
         String daemon = text(host, DAEMON);
         Optional<ObjectNode> object = daemon.isBlank() ? Optional.of(JsonValues.empty()) : JsonValues.object(daemon);
         return new EngineFiles(
-                object.orElseThrow(() -> new UserError(name + ": " + DAEMON
-                        + " is not a JSON object, so the engine cannot read it either; mend or remove it there")),
+                object.orElseThrow(() -> new UserError(name + ": " + DAEMON + " is not a JSON object, so Docker Engine cannot read it either." + " Fix or remove the file on the host")),
                 text(host, EnvironmentFile.of(host).path()),
                 TlsFiles.of(host));
     }
 
-    /** Writes what differs from {@code before}; the caller has kept that. */
+    /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     public void write(Connection host, EngineFiles before) throws RemoteException, InterruptedException {
         if (!daemon.equals(before.daemon)) {
             HostSetup.of(host).writeDaemon(host, daemon);
@@ -101,7 +103,7 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
         tls.write(host, before.tls);
     }
 
-    /** Fails where a command failed. */
+    /** Returns the result of a command, or throws if the command failed. */
     public static CommandResult checked(CommandResult output) throws RemoteException {
         if (!output.ok()) {
             throw new RemoteException((output.err() + output.out()).strip(), false);
@@ -109,7 +111,7 @@ public record EngineFiles(ObjectNode daemon, String dropIn, TlsFiles tls) {
         return output;
     }
 
-    /** The content of a file on a host; empty where there is none. */
+    /** Returns the content of a file on a host, or an empty string if the file does not exist. */
     public static String text(ReadOnlyConnection host, String path) throws RemoteException, InterruptedException {
         return host.download(path)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))

@@ -15,10 +15,10 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One host while a step acts on its engine.
+ * Gives a running step access to an engine and its host.
  *
- * @param engine on it
- * @param name of the host, for people
+ * @param engine the engine's address
+ * @param name the host's name, for messages
  */
 public record EngineHost(ApplyContext world, Address engine, Connection connection, String name) {
 
@@ -47,17 +47,17 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
         return EngineFiles.of(connection, name);
     }
 
-    /** Keeps the files that are there and writes these. */
+    /** Backs up the current files and writes the new ones. */
     public void write(EngineFiles now, EngineFiles before) throws RemoteException, InterruptedException {
         EngineFiles.checked(connection.run(EngineFiles.KEEP));
         now.write(connection, before);
     }
 
     /**
-     * The files as they should be, made from those that are there.
+     * Returns the desired files, derived from the current ones.
      *
-     * @param dropped what an earlier spec had and this one has no more
-     * @param renews whether another key and certificate are made whatever stands there
+     * @param dropped the settings of the previous spec that this spec no longer has
+     * @param renews whether to issue a new key and certificate even if the current ones are valid
      */
     public EngineFiles wanted(EngineFiles found, Entries spec, Entries dropped, boolean renews)
             throws RemoteException, InterruptedException {
@@ -71,15 +71,15 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
                         .orElse(ours ? TlsFiles.NONE : found.tls()));
     }
 
-    /** Starts or restarts the engine; what is wrong, where it does not come up as the spec says. */
+    /** Starts or restarts the engine. Returns the problem if it does not come up as the spec describes. */
     public Optional<String> restarted(Entries spec) throws RemoteException, InterruptedException {
         return restarted(spec, false);
     }
 
     /**
-     * The same.
+     * Starts or restarts the engine. Returns the problem if it does not come up as the spec describes.
      *
-     * @param sockets whether its sockets are opened anew, since they are to be others
+     * @param sockets whether to reopen the engine's sockets because their addresses have changed
      */
     public Optional<String> restarted(Entries spec, boolean sockets) throws RemoteException, InterruptedException {
         ServiceControl service = service();
@@ -89,7 +89,7 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
         }
         CommandResult output = connection.run(sockets ? service.reopen() : service.restart());
         if (!output.ok() && !output.out().isBlank()) {
-            return Optional.of("its socket cannot be opened: " + output.out().strip());
+            return Optional.of("its socket could not be opened: " + output.out().strip());
         }
         if (!output.ok()) {
             // If systemd refused to start the unit at all, the journal holds only lines of earlier runs.
@@ -102,22 +102,25 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
         return unhealthy(status(), spec);
     }
 
-    /** What is wrong with an engine that has just started: it must run as the spec says, and start a container. */
+    /**
+     * Returns the problem, if any, with an engine that has just started. The engine must match the spec and be able to
+     * start a container.
+     */
     public Optional<String> unhealthy(EngineStatus status, Entries spec) throws RemoteException, InterruptedException {
         Optional<String> wrong = wrong(status, spec);
         return wrong.isPresent()
                 ? wrong
-                : ContainerCheck.failure(this, List.of()).map(why -> "it runs, but starts no container: " + why);
+                : ContainerCheck.failure(this, List.of()).map(why -> "it is running but cannot start a container: " + why);
     }
 
-    /** What is wrong with an engine that should run as a spec says. */
+    /** Returns the problem if the engine is not running as the spec describes. */
     public Optional<String> wrong(EngineStatus status, Entries spec) throws RemoteException, InterruptedException {
         if (status.answers().isEmpty()) {
             return Optional.of(journal());
         }
         EngineStatus.Running running = status.answers().get();
         if (!running.components().contains("runc")) {
-            return Optional.of("it runs, but cannot start containers: runc does not work there. " + journal());
+            return Optional.of("it is running but cannot start containers because runc does not work. " + journal());
         }
         Optional<String> other =
                 differs(spec, "storage_driver", running.driver()).or(() -> differs(spec, "data_root", running.root()));
@@ -127,43 +130,39 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
     private Optional<String> deaf(Entries spec) throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(spec, connection);
         return tls.filter(asked -> !asked.network().listens())
-                .map(asked -> "it does not listen on " + asked.listen().text());
+                .map(asked -> "it is not listening on " + asked.listen().text());
     }
 
-    /** The last lines of the engine's journal that say why. */
+    /** Returns the last lines of the engine's log that explain a failure. */
     public String journal() throws RemoteException, InterruptedException {
         return String.join(
                 "; ", EngineService.reasons(connection.look(service().journal()).out()));
     }
 
     /**
-     * Takes the files back and the engine with them.
+     * Restores the previous files, restarts or stops the engine, and returns the error to throw.
      *
-     * @param restart whether there was an engine that ran with the old files; else it is left stopped
-     * @param sockets whether it may listen elsewhere than with the old files
+     * @param restart whether an engine ran with the previous files; if not, the engine is left stopped
+     * @param sockets whether the listen addresses may differ from those in the previous files
      */
     public UserError undone(String why, boolean restart, boolean sockets) throws RemoteException, InterruptedException {
         EngineFiles.checked(connection.run(EngineFiles.RESTORE));
         if (!restart) {
             connection.run(service().stop());
-            return new UserError(name + ": Docker Engine does not start with these settings: " + why
-                    + ". They were taken back. Change the engine's settings and run apply again");
+            return new UserError(name + ": Docker Engine does not start with these settings: " + why + ". The settings were rolled back. Correct them and run `skep apply` again");
         }
         boolean back = connection
                 .run(sockets ? service().reopen() : service().restart())
                 .ok();
-        return new UserError(name + ": Docker Engine does not work with the new settings: " + why
-                + ". The old ones were put back and the engine "
-                + (back ? "runs with them" : "does not start with them either: " + journal())
-                + ". Change the engine's settings and run apply again");
+        return new UserError(name + ": Docker Engine does not work with the new settings: " + why + ". The previous settings were restored, " + (back ? "and the engine is running with them" : "but the engine does not start with them either: " + journal()) + ". Correct the engine's settings and run `skep apply` again");
     }
 
-    /** The facts that others may need of a running engine. */
+    /** Returns the engine's outputs. */
     public Entries outputs() throws RemoteException, InterruptedException {
         return EngineOutputs.of(status(), facts());
     }
 
-    /** The same of an engine that has what a spec asks for. */
+    /** Returns the engine's outputs, including the certificate's expiry if the spec enables TLS. */
     public Entries outputs(Entries spec) throws RemoteException, InterruptedException {
         return spec.get(EngineSpec.TLS) instanceof Entries
                 ? EngineOutputs.certified(outputs(), EngineFiles.text(connection, TlsFiles.CERTIFICATE))
@@ -173,6 +172,6 @@ public record EngineHost(ApplyContext world, Address engine, Connection connecti
     private static Optional<String> differs(Entries spec, String attribute, String seen) {
         return Values.textOf(spec, attribute)
                 .filter(wanted -> !wanted.equals(seen))
-                .map(wanted -> "it runs with " + attribute + " \"" + seen + "\", not \"" + wanted + "\"");
+                .map(wanted -> "it is running with " + attribute + " \"" + seen + "\" instead of \"" + wanted + "\"");
     }
 }

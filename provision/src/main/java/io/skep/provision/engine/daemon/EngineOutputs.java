@@ -8,31 +8,39 @@ import io.skep.provision.tls.ServerCertificate;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What others may refer to of an engine. */
+/** Builds the outputs of an engine, which other resources can refer to. */
 public final class EngineOutputs {
 
     public static final List<String> NAMES =
             List.of("version", "api_version", "architecture", "os", "kernel", "ip_vs", "docker_socket");
 
-    /** Why the engine was taken back to the version before; for the part in a swarm that is seen to next, and not for people. */
+    /**
+     * The internal output that holds the reason for a rollback. The steps of the swarm node, which run next, read it.
+     */
     public static final String HELD_BACK = "held_back";
 
-    /** The version that was recorded last, where another one is there; for an upgrade that was broken off, and not for people. */
+    /**
+     * The internal output that holds the version in the state when a different one is installed. An interrupted upgrade
+     * uses it to roll back.
+     */
     public static final String FORMER = "former_version";
 
-    /** When its certificate ends, where it has one; for status. */
+    /** The output that holds the expiry of the engine's certificate, if it has one. {@code skep status} reads it. */
     static final String CERTIFICATE_EXPIRES = "certificate_expires";
 
     private EngineOutputs() {}
 
-    /** The same with the end of a certificate; as they are where the text is none. */
+    /** Returns the outputs with the certificate's expiry added, or unchanged if the text is not a certificate. */
     public static Entries certified(Entries outputs, String certificate) {
         return ServerCertificate.end(certificate)
                 .map(end -> outputs.with(CERTIFICATE_EXPIRES, Values.text(end.toString())))
                 .orElse(outputs);
     }
 
-    /** The same, where what is recorded tells of another version than the one that is there. */
+    /**
+     * Returns the outputs with the stored version as {@link #FORMER} if the host has a different version. Otherwise
+     * clears any earlier value of that output.
+     */
     public static Entries seen(Entries outputs, Entries recorded, EngineStatus status) {
         String now = status.answers().map(EngineStatus.Running::version).orElse(status.binary());
         return Values.textOf(recorded, "version")
@@ -42,12 +50,12 @@ public final class EngineOutputs {
                         Values.textOf(recorded, FORMER).isPresent() ? outputs.with(FORMER, Values.text("")) : outputs);
     }
 
-    /** The same, where an earlier run left word that the engine was taken back. */
+    /** Returns the outputs with the rollback reason of an earlier run cleared, if there is one. */
     public static Entries settled(Entries outputs, Entries earlier) {
         return Values.textOf(earlier, HELD_BACK).isPresent() ? outputs.with(HELD_BACK, Values.text("")) : outputs;
     }
 
-    /** The facts; those that only a running engine tells are absent where it does not answer. */
+    /** Returns the outputs. Those that only a running engine reports are absent if the engine does not respond. */
     public static Entries of(EngineStatus status, HostFacts facts) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         outputs.put("os", Values.text(facts.shown()));

@@ -4,12 +4,17 @@ import io.skep.plans.remote.Command;
 import java.time.Duration;
 import java.util.List;
 
-/** The engine's service: commands that start, restart and reload it, and tell why it did not start. */
+/**
+ * Provides the commands that start, restart and reload the engine's systemd service, and explains why it failed to
+ * start.
+ */
 public final class EngineService {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Checks daemon.json as engines since 23.0 can; succeeds without a look where the engine cannot. */
+    /**
+     * Validates {@code daemon.json}. Succeeds without checking on engines before 23.0, which lack {@code --validate}.
+     */
     public static final Command VALIDATE = Command.changing("sh", "-c", """
             [ -s %1$s ] || exit 0
             dockerd --help | grep -q -- '--validate' || exit 0
@@ -30,12 +35,15 @@ public final class EngineService {
             """;
 
     /**
-     * Starts or restarts the engine and waits until it answers. It starts with the system from then on, which only Debian's packages see to
-     * themselves. The limit on starts, which a bad file uses up, is lifted.
+     * Starts or restarts the engine and waits until it responds. Also enables it at boot, which only Debian's packages
+     * do themselves, and resets systemd's start limit, which a bad configuration exhausts.
      */
     public static final Command RESTART = Command.changing("sh", "-c", RESTARTED).within(PATIENCE);
 
-    /** The same, with its sockets opened anew where they are said to be now; systemd opens no socket of a service that runs. */
+    /**
+     * Like {@link #RESTART}, but also reopens the sockets at their configured addresses. It stops the service first,
+     * because systemd does not open the socket of a running service.
+     */
     public static final Command REOPEN = Command.changing("sh", "-c", """
             systemctl daemon-reload
             timeout 180 systemctl stop docker.service docker.socket || exit 1
@@ -45,18 +53,18 @@ public final class EngineService {
             fi
             """ + RESTARTED).within(PATIENCE);
 
-    /** Has the engine read its file again and waits until it tells of it; fails where it does not. */
+    /** Reloads {@code daemon.json} and waits for the engine's reload event. Fails if the event does not arrive. */
     public static final Command RELOAD = reloading("systemctl reload docker.service");
 
-    /** Stops what must not run as it is. */
+    /** Stops the engine and its socket. */
     public static final Command STOP = Command.changing("systemctl", "stop", "docker.socket", "docker.service");
 
-    /** What the engine said last. */
+    /** Prints the last lines of the engine's journal. */
     public static final Command JOURNAL = Command.reading("journalctl", "-u", "docker", "-n", "60", "--no-pager", "-o", "cat");
 
     private EngineService() {}
 
-    /** As {@link #RELOAD}, with other lines that tell the engine to. */
+    /** Returns a command like {@link #RELOAD} that triggers the reload with the given shell script. */
     static Command reloading(String telling) {
         return Command.changing("sh", "-c", "since=$(date +%s.%N)\n" + telling + " || exit 1\n" + """
                 for try in $(seq 1 50); do
@@ -67,7 +75,7 @@ public final class EngineService {
                 """);
     }
 
-    /** The lines of the journal that tell why the engine did not start; at most three. */
+    /** Returns up to three lines of the journal that explain why the engine did not start. */
     static List<String> reasons(String journal) {
         List<String> told = journal.lines()
                 .map(String::strip)

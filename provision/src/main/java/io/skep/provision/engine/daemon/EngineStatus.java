@@ -4,29 +4,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How an engine stands on a host.
+ * The status of the engine on a host.
  *
- * @param installed whether the program is there
- * @param binary version of the program that would run when it is started; empty where unknown
- * @param unfinished whether its packages are being installed at this moment, or were broken off in it
- * @param pending whether an earlier change of its settings was broken off
- * @param answers what the running engine says of itself; empty where it does not answer
+ * @param installed whether dockerd is installed
+ * @param binary the version of the installed dockerd binary, or empty if unknown
+ * @param unfinished whether the installation of its packages is in progress or was interrupted
+ * @param pending whether an earlier change of its settings was interrupted
+ * @param answers what the running engine reports, or empty if it does not respond
  */
 public record EngineStatus(boolean installed, String binary, boolean unfinished, boolean pending, Optional<Running> answers) {
 
     /**
-     * A running engine.
+     * What a running engine reports about itself.
      *
-     * @param version of the engine that runs, which may be older than its program
-     * @param api the newest version of the API it speaks
-     * @param architecture as Go says it: {@code amd64}
-     * @param components what it is made of: {@code Engine containerd runc docker-init}; one that does not work is missing
+     * @param version the running version, which may be older than the installed binary
+     * @param api the newest API version that it supports
+     * @param architecture the architecture in Go's notation, such as {@code amd64}
+     * @param components its working components, out of {@code Engine containerd runc docker-init}
      * @param driver the storage driver in use
-     * @param snapshots whether images are kept by containerd, which calls them otherwise than the engine's own store
-     * @param root the folder in use
-     * @param containers how many it has, running or not
-     * @param images how many it has
-     * @param swarm its state in a swarm: {@code inactive active pending locked error}
+     * @param snapshots whether it uses containerd's image store, whose image IDs differ from those of the classic store
+     * @param root the data root in use
+     * @param containers the number of containers, running or not
+     * @param images the number of images
+     * @param swarm its swarm state, one of {@code inactive active pending locked error}
      */
     public record Running(
             String version,
@@ -40,12 +40,15 @@ public record EngineStatus(boolean installed, String binary, boolean unfinished,
             long images,
             String swarm) {}
 
-    /** Whether it answers, and can start containers. */
+    /** Returns whether the engine responds and has a working runc to start containers with. */
     public boolean works() {
         return answers.filter(running -> running.components().contains("runc")).isPresent();
     }
 
-    /** Whether the program was replaced and the old one still runs: Debian's packages do not restart the engine. */
+    /**
+     * Returns whether the binary was replaced while the old version is still running. Debian's packages do not restart
+     * the engine.
+     */
     public boolean outdated() {
         return answers.filter(running -> !binary.isEmpty() && !running.version().equals(binary))
                 .isPresent();

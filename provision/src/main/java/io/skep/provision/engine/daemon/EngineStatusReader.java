@@ -16,8 +16,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads how an engine stands. An engine that is not running is not asked: that would start it, through its socket. The
- * states of a package are those of dpkg-query(1).
+ * Reads the {@link EngineStatus} of a host. A stopped engine is not queried, because socket activation would start it.
+ * Package states are those of dpkg-query(1).
  */
 public final class EngineStatusReader {
 
@@ -47,7 +47,7 @@ public final class EngineStatusReader {
         CommandResult output = host.look(COMMAND);
         if (!output.ok()) {
             throw new RemoteException(
-                    "cannot tell how the engine stands: " + output.err().strip(), false);
+                    "cannot read the status of Docker Engine: " + output.err().strip(), false);
         }
         return parse(output.out());
     }

@@ -25,13 +25,16 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** The block {@code tls} of an engine's spec against its host: what is seen of it, and which files it asks for. */
+/**
+ * An engine's {@code tls} block together with its host's network. Observes the TLS setup and computes the desired TLS
+ * files.
+ */
 public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) {
 
     private static final List<String> NOWHERE_SEEN =
             List.of(EngineSpec.SANS, EngineSpec.KEY_TYPE, EngineSpec.VALID, EngineSpec.PEER);
 
-    /** The one that a spec asks for; empty where it asks for none. */
+    /** Reads the host's network for the spec's {@code tls} block. Returns empty if the spec does not enable TLS. */
     public static Optional<EngineTls> of(Entries spec, ReadOnlyConnection host) throws RemoteException, InterruptedException {
         Optional<ListenAddress> listen = EngineSpec.listen(spec);
         if (!(spec.get(EngineSpec.TLS) instanceof Entries tls) || listen.isEmpty()) {
@@ -41,7 +44,10 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
                 tls, listen.get(), HostNetwork.of(host, listen.get().port())));
     }
 
-    /** The names by which the engine may be asked: all that the host has, is called or was asked for. */
+    /**
+     * Returns the subject alternative names for the certificate: the host's names and addresses, and the configured
+     * names.
+     */
     SortedSet<String> names(Entries hostOutputs, String name) {
         List<String> all = new ArrayList<>(List.of(name, "localhost", "127.0.0.1"));
         for (String output : List.of("address", "private_address")) {
@@ -56,9 +62,10 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
     }
 
     /**
-     * What is seen, named as in the spec; what counts for the next certificate only is as it is asked for.
+     * Returns the observed {@code tls} block. Attributes that only affect the next certificate keep their configured
+     * values.
      *
-     * @param used whether the engine's file says that clients need a certificate
+     * @param used whether {@code daemon.json} requires client certificates
      */
     public Entries seen(ReadContext window, RefreshTarget target, TlsFiles files, boolean used) {
         TreeMap<String, Value> seen = new TreeMap<>();
@@ -89,9 +96,9 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
     }
 
     /**
-     * The files as they should be. A certificate that is in order stays.
+     * Returns the desired TLS files. A valid certificate is kept.
      *
-     * @param renews whether another key and certificate are made whatever stands there
+     * @param renews whether to issue a new key and certificate even if the current ones are valid
      */
     TlsFiles wanted(ApplyContext world, Address engine, String name, TlsFiles found, boolean renews) {
         CertificateAuthority authority = ServerCertificate.authority(world);
@@ -107,27 +114,21 @@ public record EngineTls(Entries tls, ListenAddress listen, HostNetwork network) 
                 socket, "", authority.bundle(), Pem.of(issued.certificate()), Optional.of(issued.keyText()));
     }
 
-    /** Fails where the engine could not listen there. */
+    /** Fails if the engine could not listen on the configured address on this host. */
     public void check(String host, HostFacts facts, boolean installed) {
         if (facts.scripted()) {
-            throw new UserError(host + ": tls needs systemd, which opens the engine's port, and " + facts.shown()
-                    + " starts its services with " + facts.init()
-                    + ". Take tls out of its engine block; its engine is reached over SSH as well");
+            throw new UserError(host + ": tls requires systemd to open the engine's port, but " + facts.shown() + " uses " + facts.init() + ". Remove the tls block. The engine remains reachable over SSH");
         }
         if (installed && !network.handed()) {
             throw new UserError(
-                    host + ": the service of Docker Engine does not take its sockets from systemd (there is no"
-                            + " -H fd:// in its unit), so it cannot be made to listen on " + listen.text()
-                            + ". Give it the unit that Docker's packages have, or take tls out of its engine block");
+                    host + ": Docker Engine cannot listen on " + listen.text() + " because its unit does not use systemd socket activation (-H fd:// is missing)." + " Restore the unit from Docker's packages, or remove the tls block");
         }
         boolean known = network.addresses().isEmpty()
                 || listen.everywhere()
                 || SubjectAltNames.of(network.addresses()).contains(listen.address())
                 || listen.address().startsWith("127.");
         if (!known) {
-            throw new UserError(host + ": the engine is to listen on " + listen.address() + ", and the host has "
-                    + String.join(", ", network.addresses())
-                    + ". Write one of these as listen, or 0.0.0.0 for all of them");
+            throw new UserError(host + ": Docker Engine cannot listen on " + listen.address() + " because the host's addresses are " + String.join(", ", network.addresses()) + ". Set listen to one of these, or to 0.0.0.0 for all of them");
         }
     }
 }

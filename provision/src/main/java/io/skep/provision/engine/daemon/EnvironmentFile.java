@@ -9,15 +9,16 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Where the engine's service gets its environment from: a drop-in of systemd; or, where a script starts it, a file that is read by the one that the
- * script reads. The latter is the distribution's or the user's, and gets one line.
+ * The file that supplies the environment of the engine's service. Under systemd it is a drop-in. Under an init script
+ * it is a shell file that the script's configuration file sources. That configuration file belongs to the distribution
+ * or the user, so skep adds only one line to it.
  *
- * @param path of the file that is skep's alone
- * @param reader the file that reads it; empty for systemd, which finds it by itself
+ * @param path the file that skep owns
+ * @param reader the configuration file that sources it; empty under systemd, which finds drop-ins itself
  */
 public record EnvironmentFile(String path, String reader) {
 
-    /** Where a script starts the engine. */
+    /** The path on hosts where an init script starts the engine. */
     static final String EXPORTS = "/etc/docker/skep.env";
 
     private static final EnvironmentFile SYSTEMD = new EnvironmentFile(EngineFiles.DROP_IN, "");
@@ -35,7 +36,7 @@ public record EnvironmentFile(String path, String reader) {
         return of(HostFacts.of(host));
     }
 
-    /** The file for a spec whose values are all known; empty where none is needed. */
+    /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
     public String text(Entries spec) {
         return reader.isEmpty() ? ServiceDropIn.of(spec) : ServiceExports.of(ServiceDropIn.variables(spec));
     }
@@ -51,13 +52,13 @@ public record EnvironmentFile(String path, String reader) {
         }
     }
 
-    /** Adds the line where it is missing. */
+    /** Returns a command that adds the source line if it is missing. */
     Command read() {
         return Command.changing(
                 "sh", "-c", "grep -qxF '%1$s' %2$s 2> /dev/null || echo '%1$s' >> %2$s".formatted(LINE, reader));
     }
 
-    /** Takes the line out, and the file where nothing else is in it. */
+    /** Returns a command that removes the source line, and deletes the configuration file if that leaves it empty. */
     Command unread() {
         return Command.changing(
                 "sh",

@@ -7,21 +7,21 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 
 /**
- * What a host's network says about an engine that listens there.
+ * The network facts of a host that matter to an engine listening on a TCP port.
  *
- * @param addresses of the host, but for those of container networks and those that come and go by themselves
- * @param listens whether somebody listens on the port
- * @param handed whether the engine's service takes its sockets from systemd, as packaged units do; also where only what Docker Machine made of it
- *     keeps it from that
+ * @param addresses the host's addresses, excluding container networks and transient addresses
+ * @param listens whether any process listens on the port
+ * @param handed whether the engine's service uses systemd socket activation, as packaged units do; also true if only
+ *     Docker Machine's drop-in disables it
  */
 public record HostNetwork(List<String> addresses, boolean listens, boolean handed) {
 
-    /** What no other command has. */
+    /** A substring that identifies this command, because no other command contains it. */
     public static final String MARK = "/proc/net/tcp6";
 
-    /** Reads it for a port. */
+    /** Returns the command that reads the facts for a port. */
     public static Command reading(int port) {
-        // The kernel's own list needs no program that a host may lack; 0A is a socket that listens.
+        // Reading /proc needs no tool that a host might lack. State 0A is LISTEN.
         String script = """
             ip -o addr show scope global 2> /dev/null | grep -vE ' (temporary|deprecated|tentative|dadfailed)' |
             while read -r number name family address rest; do
@@ -41,7 +41,7 @@ public record HostNetwork(List<String> addresses, boolean listens, boolean hande
         CommandResult output = host.look(reading(port));
         if (!output.ok()) {
             throw new RemoteException(
-                    "cannot tell the host's addresses: " + output.err().strip(), false);
+                    "cannot read the host's addresses: " + output.err().strip(), false);
         }
         return parse(output.out());
     }

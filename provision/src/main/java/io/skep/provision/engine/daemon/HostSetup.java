@@ -17,13 +17,17 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a host's owner has set up around the engine: how dockerd is started, and what kind of file {@code daemon.json} is.
+ * The host owner's customizations of the engine: how dockerd is started, and the link, mode and owner of {@code
+ * daemon.json}.
  *
- * @param lines the output of {@link #COMMAND}, by the first word of each line
+ * @param lines the output of {@link #COMMAND}, grouped by the first word of each line
  */
 public record HostSetup(Map<String, List<String>> lines) {
 
-    /** Unit files are read from disk, because skep reloads systemd before a restart. Without a unit, it reads the files that packages will use. */
+    /**
+     * Prints the setup. Unit files are read from disk, because skep reloads systemd before a restart. If there is no
+     * unit yet, it reads the files that the packages will use.
+     */
     public static final Command COMMAND = Command.reading("sh", "-c", """
             show() { for file; do [ ! -f "$file" ] || { echo "# $file"; cat "$file"; echo; }; done; }
             if [ -e %1$s ]; then
@@ -52,12 +56,12 @@ public record HostSetup(Map<String, List<String>> lines) {
     /**
      * A flag that dockerd is started with.
      *
-     * @param value empty if it has none
-     * @param file where it is set
+     * @param value the flag's value, or empty if it has none
+     * @param file the file that sets the flag
      */
     public record Flag(String name, String value, String file) {
 
-        /** The key of {@code daemon.json} that sets the same thing. */
+        /** Returns the {@code daemon.json} key that is equivalent to this flag. */
         public String key() {
             return DaemonKeys.ofFlag(name);
         }
@@ -79,7 +83,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         return new HostSetup(lines);
     }
 
-    /** The flags of the engine's next start, once {@code files} are in place. */
+    /** Returns the flags that the engine will start with once {@code files} are in place. */
     public List<Flag> flags(EngineFiles files) {
         Map<String, Line> variables = new TreeMap<>();
         Line start = new Line("$DOCKER_OPTS $OPTIONS", "");
@@ -118,12 +122,15 @@ public record HostSetup(Map<String, List<String>> lines) {
                 .toList();
     }
 
-    /** The masked units of the engine. */
+    /** Returns the engine's masked units. */
     public List<String> masked() {
         return all("masked");
     }
 
-    /** Replaces the content of {@code daemon.json}. Its mode and owner stay, and a symbolic link is written through. */
+    /**
+     * Replaces the content of {@code daemon.json}, preserving its mode and owner. If it is a symbolic link, the target
+     * is written.
+     */
     void writeDaemon(Connection host, ObjectNode daemon) throws RemoteException, InterruptedException {
         String path = first("link", EngineFiles.DAEMON);
         String mode = first("mode", "644");
@@ -139,7 +146,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         }
     }
 
-    /** The lines of a kind of file without comments, each with its file; continued lines are joined. */
+    /** Returns the lines of one kind, each with its file. Comments are dropped and continuation lines are joined. */
     private List<Line> joined(String kind) {
         List<Line> joined = new ArrayList<>();
         String file = "";
@@ -171,7 +178,7 @@ public record HostSetup(Map<String, List<String>> lines) {
         return all(kind).stream().findFirst().orElse(otherwise);
     }
 
-    /** Unit files may hold credentials. */
+    /** Omits the lines, because unit files may hold credentials. */
     @Override
     public String toString() {
         return "HostSetup" + lines.keySet();

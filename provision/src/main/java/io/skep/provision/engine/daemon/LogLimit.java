@@ -8,8 +8,9 @@ import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How much containers may log: json-file, the engine's usual log driver, knows no limit, and its files grow until the disk is full. An engine that
- * skep installs begins with this one where nobody wrote anything of logs. It is in no spec: nobody looks after it later.
+ * The default size limit for container logs. Docker's default log driver, json-file, has no limit, so its files grow
+ * until the disk is full. An engine that skep installs starts with this limit unless logging is already configured. The
+ * limit is not part of the spec, and skep does not manage it afterwards.
  */
 public final class LogLimit {
 
@@ -21,9 +22,9 @@ public final class LogLimit {
     private LogLimit() {}
 
     /**
-     * The spec that the first settings of an engine are made from.
+     * Returns the spec for an engine's initial settings, with the limit added unless logging is already configured.
      *
-     * @param file its settings as they are: somebody may have written them before it is there
+     * @param file the current {@code daemon.json}, which may exist before the engine is installed
      */
     public static Entries first(Entries spec, ObjectNode file) {
         boolean written = spec.entries().containsKey("log_driver")
@@ -33,14 +34,19 @@ public final class LogLimit {
         return written ? spec : spec.with("log_opts", LIMIT);
     }
 
-    /** Whether dockerd's flags already decide on logging, so that the limit would keep the engine from starting. */
+    /**
+     * Returns whether dockerd's flags already configure logging, so that the limit would keep the engine from starting.
+     */
     public static boolean overriddenBy(List<HostSetup.Flag> flags) {
         return flags.stream()
                 .anyMatch(flag -> flag.key().equals(OPTIONS)
                         || (flag.key().equals(DRIVER) && !flag.value().equals(USUAL)));
     }
 
-    /** Takes the limit out of settings in which another driver follows the usual one, since most others refuse these options. */
+    /**
+     * Removes the limit from {@code after} if the log driver changes from json-file, because most other drivers reject
+     * these options.
+     */
     static void follow(ObjectNode before, ObjectNode after, Entries spec) {
         boolean another = usual(before) && !usual(after);
         if (another

@@ -4,12 +4,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What Docker Machine made of an engine's service ({@link TlsFiles#MACHINE}): all settings are flags there, and go when the file goes. */
+/**
+ * Reads the systemd drop-in that Docker Machine wrote ({@link TlsFiles#MACHINE}). It sets everything through flags, so
+ * those settings are lost when the file is removed.
+ */
 public final class MachineUnit {
 
     private MachineUnit() {}
 
-    /** A copy of {@code daemon.json} that says where containers, images and volumes are, as far as the unit's flags did. */
+    /**
+     * Returns a copy of {@code daemon.json} with the data root and storage driver from the unit's flags, so that
+     * containers, images and volumes are still found.
+     */
     public static ObjectNode storageKept(String unit, ObjectNode daemon) {
         ObjectNode kept = daemon.deepCopy();
         flag(unit, "--data-root|--graph|--?g").ifPresent(root -> kept.put("data-root", root));

@@ -12,24 +12,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The images an engine has.
+ * The images that an engine has.
  *
- * @param ids their identifiers
- * @param tags the identifier each tag means
- * @param renamed whether the engine keeps images in containerd's store, where their identifiers are others than in an archive; then only tags
- *     can be compared
+ * @param ids the image IDs
+ * @param tags the image ID of each tag
+ * @param renamed whether the engine uses containerd's image store, whose IDs differ from those in an archive, so that
+ *     only tags can be compared
  */
 public record PresentImages(Set<String> ids, Map<String, String> tags, boolean renamed) {
 
     public static final Command COMMAND =
             Command.reading("docker", "image", "ls", "--no-trunc", "--format", "{{.ID}} {{.Repository}}:{{.Tag}}");
 
-    /** Reads them; fails where the engine does not answer. */
+    /** Lists the engine's images. Fails if the engine does not respond. */
     public static PresentImages of(ReadOnlyConnection host, EngineStatus status) throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
         if (!output.ok()) {
             throw new RemoteException(
-                    "the engine does not tell its images: " + output.err().strip(), true);
+                    "cannot list the engine's images: " + output.err().strip(), true);
         }
         return parse(
                 output.out(),
@@ -47,7 +47,7 @@ public record PresentImages(Set<String> ids, Map<String, String> tags, boolean r
         return new PresentImages(ids, tags, renamed);
     }
 
-    /** Whether every image of an archive is there under all of its tags. */
+    /** Returns whether every image of the archive is present under all of its tags. */
     public boolean all(ImageArchive archive) {
         return archive.images().stream().allMatch(this::has);
     }

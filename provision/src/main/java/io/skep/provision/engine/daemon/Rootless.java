@@ -12,39 +12,43 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An engine that runs as a user and not as root, as Docker's manual has it ("Rootless mode"). One file on the host names the user. While it is
- * there root's engine does not start, and the usual socket is a link to the user's: whatever asks the engine needs to know nothing of it.
+ * Supports engines that run as an unprivileged user, as described under "Rootless mode" in Docker's manual. A marker
+ * file on the host names the user. While it exists, root's engine does not start and the default socket links to the
+ * user's socket, so clients need no special handling.
  */
 public final class Rootless {
 
 
-    /** The file with the user's name. */
+    /** The marker file, which holds the user's name. */
     public static final String MARK = "/etc/docker/skep-rootless";
 
-    /** A condition of the shell: the engine may be asked, since that starts none through its socket. Looks at hosts begin with it. */
+    /**
+     * A shell condition that is true if querying the engine will not start it through socket activation. Read-only
+     * commands test it first.
+     */
     public static final String ASKABLE =
             "[ ! -d /run/systemd/system ] || [ -e " + MARK + " ] || systemctl is-active --quiet docker";
 
     private Rootless() {}
 
-    /** Whom a spec names; empty for root. */
+    /** Returns the rootless user that a spec names, or empty for root. */
     public static Optional<String> user(Entries spec) {
         return Values.textOf(spec, EngineSpec.ROOTLESS);
     }
 
-    /** Whom a host names; empty for root. */
+    /** Returns the user in the host's marker file, or empty for root. */
     public static Optional<String> user(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return Optional.of(EngineFiles.text(host, MARK).strip()).filter(name -> !name.isEmpty());
     }
 
-    /** Whether a spec names somebody, known by now or not. */
+    /** Returns whether a spec sets {@code rootless}, even if the value is not known yet. */
     public static boolean asked(Entries spec) {
         return !(spec.get(EngineSpec.ROOTLESS) instanceof Value.Nothing);
     }
 
     /**
-     * Ends a host's rootless engine, where it has one. Its data root is taken out of the settings first, and out of those that could be put back: root's
-     * engine would run whatever the user has left there.
+     * Disables the host's rootless engine, if it has one. First removes the data root from the settings and deletes
+     * their backup, because root's engine would otherwise run whatever the user left in that directory.
      */
     public static void leave(EngineHost host) throws RemoteException, InterruptedException {
         if (user(host.connection()).isEmpty()) {
@@ -58,18 +62,18 @@ public final class Rootless {
         EngineFiles.checked(host.connection().run(RootlessService.LEAVE));
     }
 
-    /** What is wrong with a spec that names somebody. */
+    /** Returns the errors in a spec that relate to rootless mode. */
     public static List<String> problems(Entries spec) {
         List<String> problems = new ArrayList<>();
         user(spec)
                 .filter(name -> name.equals("root") || !name.matches("[A-Za-z_][A-Za-z0-9_.-]*"))
                 .ifPresent(name ->
-                        problems.add("rootless is \"" + name + "\"; it must be the name of a user other than root"));
+                        problems.add("rootless must be the name of a user other than root, but is \"" + name + "\""));
         if (asked(spec) && !(spec.get(EngineSpec.TLS) instanceof Value.Nothing)) {
-            problems.add("a rootless engine is reached over SSH and has no tls; keep one");
+            problems.add("rootless conflicts with the tls block, because a rootless engine is reached only over SSH." + " Remove one of them");
         }
         if (asked(spec) && !Values.itemsOf(spec, EngineSpec.USERS).isEmpty()) {
-            problems.add("a rootless engine is its one user's and has no users; keep one");
+            problems.add("rootless conflicts with users, because a rootless engine belongs to a single user." + " Remove one of them");
         }
         return problems;
     }

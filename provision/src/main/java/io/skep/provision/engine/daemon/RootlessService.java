@@ -4,14 +4,15 @@ import io.skep.plans.remote.Command;
 import java.time.Duration;
 
 /**
- * The service of a {@link Rootless} engine: a unit of the user's own systemd, where Docker's tool puts it too. Whatever lies in the user's home is
- * written as the user, never by root. See systemd.unit(5), tmpfiles.d(5), subuid(5), and loginctl(1) on lingering.
+ * Provides the commands for the service of a {@link Rootless} engine. The service is a systemd user unit, in the same
+ * location that Docker's setup tool uses. Files in the user's home directory are always written as the user, never as
+ * root. See systemd.unit(5), tmpfiles.d(5), subuid(5), and loginctl(1) on lingering.
  */
 public final class RootlessService {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Where the engine finds its programs: Debian keeps Docker's script apart. */
+    /** The engine's search path. Debian installs Docker's rootless script in a separate directory. */
     private static final String PATH = EngineFiles.STATIC_BINARIES
             + ":/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/share/docker.io/contrib";
 
@@ -39,7 +40,10 @@ public final class RootlessService {
             WantedBy=default.target
             """.formatted(PATH);
 
-    /** Given {@code $user}: where that one's files are, and {@code $own}, the words that run a program as the user. */
+    /**
+     * A script prefix that, given {@code $user}, sets the paths of the user's files and {@code $own}, the command
+     * prefix that runs a program as the user.
+     */
     private static final String PLACES = """
             cd /
             uid=$(id -u "$user")
@@ -51,7 +55,9 @@ public final class RootlessService {
 
     private static final String MARKED = "user=$(cat " + Rootless.MARK + ")\n" + PLACES;
 
-    /** The environment is kept where root's engine has it, and only root reads it there: the user gets a copy. */
+    /**
+     * Restarts the engine. The user gets a copy of the environment drop-in, because only root can read the original.
+     */
     private static final Command RESTART = Command.changing("sh", "-c", MARKED + """
             systemctl start "user@$uid.service" || exit 1
             cat %s 2> /dev/null | $own sh -c 'umask 077; mkdir -p "$1" && cat > "$1/skep.conf"' sh "$unit.d" || exit 1
@@ -67,12 +73,12 @@ public final class RootlessService {
     private static final Command STOP =
             Command.changing("sh", "-c", MARKED + "$own systemctl --user stop docker.service\n");
 
-    /** Docker's script shows each of its lines as it runs them, behind a plus. */
+    /** Prints the engine's log without the shell trace of Docker's script, whose lines start with a plus sign. */
     private static final Command JOURNAL = Command.reading("sh", "-c", MARKED + """
             journalctl "_UID=$uid" _SYSTEMD_USER_UNIT=docker.service -n 200 --no-pager -o cat | grep -v '^+' | tail -n 60
             """);
 
-    /** Reads which programs it needs and does not find, a line each. */
+    /** Prints one line for each required program that is missing. */
     public static final Command MISSING = Command.reading("sh", "-c", """
             PATH=%s
             for program in dockerd-rootless.sh rootlesskit slirp4netns newuidmap runuser; do
@@ -82,7 +88,10 @@ public final class RootlessService {
 
     public static final ServiceControl CONTROL = new ServiceControl(RESTART, RESTART, RELOAD, STOP, JOURNAL);
 
-    /** Stops the user's engine and leaves the way free for root's; its images and volumes stay, and so does the user's lingering. */
+    /**
+     * Stops the user's engine and allows root's engine to start again. The user's images, volumes and lingering are
+     * kept.
+     */
     public static final Command LEAVE =
             Command.changing("sh", "-c", """
             set -e
@@ -101,7 +110,7 @@ public final class RootlessService {
 
     private RootlessService() {}
 
-    /** Reads what keeps an engine from running as a user, a line each; nothing where all is well. */
+    /** Returns a command that prints one line for each unmet prerequisite of running an engine as the user. */
     public static Command hindrances(String user) {
         return Command.reading("sh", "-c", """
                 user=$1
@@ -116,7 +125,10 @@ public final class RootlessService {
                 """.formatted(PLACES, EngineFiles.DAEMON), "sh", user);
     }
 
-    /** Stops root's engine and makes everything ready for a user's, which is not started. The file that names the user comes last. */
+    /**
+     * Returns a command that stops root's engine and sets up the user's engine without starting it. The marker file is
+     * written last.
+     */
     public static Command enter(String user) {
         return Command.changing("sh", "-c", """
                 set -e
@@ -154,7 +166,10 @@ public final class RootlessService {
                 .within(PATIENCE);
     }
 
-    /** Makes a data root for the user where there is none. Root does so only below folders that are all its own: in others a link could lead it astray. */
+    /**
+     * Returns a command that creates the user's data root if it is missing. Root creates it only if root owns every
+     * parent directory, because otherwise a symbolic link could redirect the operation.
+     */
     public static Command making(String dataRoot) {
         return Command.changing("sh", "-c", MARKED + """
                 [ ! -e "$1" ] || exit 0

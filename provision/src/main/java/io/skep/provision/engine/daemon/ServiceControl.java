@@ -5,18 +5,21 @@ import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
 
 /**
- * How the engine's service is told what to do, which depends on what starts services on its host.
+ * The commands that control the engine's service under one init system.
  *
- * @param restart starts or restarts it and waits until it answers
- * @param reopen the same with its sockets opened anew
- * @param reload has it read its file again and waits until it tells of it
- * @param journal what it said last
+ * @param restart starts or restarts the engine and waits until it responds
+ * @param reopen like {@code restart}, but also reopens the sockets
+ * @param reload reloads {@code daemon.json} and waits for the reload event
+ * @param journal prints the last lines of the engine's log
  */
 public record ServiceControl(Command restart, Command reopen, Command reload, Command stop, Command journal) {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Times are whole seconds, since not every date knows smaller ones: what was told in the second before must not count. */
+    /**
+     * Reloads the engine with SIGHUP. Not every {@code date} supports fractions of a second, so it first sleeps for a
+     * second to exclude earlier events.
+     */
     private static final Command RELOAD = Command.changing("sh", "-c", """
             sleep 1
             since=$(date +%s)
@@ -39,7 +42,7 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
     private static final ServiceControl OPENRC = scripts("rc-service", "rc-update add docker default");
     private static final ServiceControl SYSVINIT = scripts("service", "update-rc.d docker defaults");
 
-    /** The one for a host; systemd's where nothing else is known to start its services. */
+    /** Returns the commands for the host's init system. Defaults to systemd. */
     static ServiceControl of(HostFacts facts) {
         return switch (facts.init()) {
             case "openrc" -> OPENRC;
@@ -49,8 +52,9 @@ public record ServiceControl(Command restart, Command reopen, Command reload, Co
     }
 
     /**
-     * A script's "restart" may fail where nothing runs, as Debian's does. What scripts print is for people at a terminal. An engine that does not stop
-     * would answer with its old settings.
+     * Returns the commands for an init script. A restart is a stop and a start, because a script's "restart" may fail
+     * if nothing is running, as Debian's does. Script output is meant for a terminal and is discarded. The restart
+     * fails if the old process survives, because it would respond with its old settings.
      */
     private static ServiceControl scripts(String program, String enabling) {
         String script = """

@@ -15,18 +15,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The environment of the engine's service, as a drop-in file of its own that is skep's alone. Quoting: systemd.exec(5), {@code Environment=},
- * and systemd.syntax(7).
+ * Renders and parses the systemd drop-in that holds the environment of the engine's service. skep owns the whole file.
+ * Quoting follows {@code Environment=} in systemd.exec(5), and systemd.syntax(7).
  */
 public final class ServiceDropIn {
 
     private static final String LIST = "no_proxy";
 
-    /** The variable of each attribute of the block {@code proxy}. */
+    /** Maps each attribute of the {@code proxy} block to its environment variable. */
     public static final SortedMap<String, String> PROXIES = Collections.unmodifiableSortedMap(
             new TreeMap<>(Map.of("http", "HTTP_PROXY", "https", "HTTPS_PROXY", LIST, "NO_PROXY")));
 
-    /** What is reached without a proxy where nothing is written of it: the host itself, and private networks, in which other nodes are. */
+    /** The default {@code no_proxy}: the host itself and the private networks, where the other nodes are. */
     public static final Value NEAR =
             Values.texts(List.of("localhost", "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"));
 
@@ -35,13 +35,16 @@ public final class ServiceDropIn {
 
     private ServiceDropIn() {}
 
-    /** The block {@code proxy} with what is reached without one, where it names a proxy and says nothing of that. */
+    /**
+     * Returns the {@code proxy} block with the default {@code no_proxy} added, if it sets a proxy but no {@code
+     * no_proxy}.
+     */
     public static Entries withNear(Entries proxy) {
         boolean proxied = !(proxy.get("http") instanceof Value.Nothing && proxy.get("https") instanceof Value.Nothing);
         return proxied && proxy.get(LIST) instanceof Value.Nothing ? proxy.with(LIST, NEAR) : proxy;
     }
 
-    /** The variables that a spec whose values are all known asks for, proxies among them. */
+    /** Returns the environment variables of a fully resolved spec, including the proxy variables. */
     static SortedMap<String, String> variables(Entries spec) {
         TreeMap<String, String> variables = new TreeMap<>(Values.textMapOf(spec, "environment"));
         Entries proxy = Values.entriesOf(spec, "proxy");
@@ -54,7 +57,7 @@ public final class ServiceDropIn {
         return variables;
     }
 
-    /** The file for a spec whose values are all known; empty where none is needed. */
+    /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
     static String of(Entries spec) {
         SortedMap<String, String> variables = variables(spec);
         if (variables.isEmpty()) {
@@ -65,7 +68,11 @@ public final class ServiceDropIn {
                 .collect(Collectors.joining("", HEAD, ""));
     }
 
-    /** What a file says, this one or that of {@link ServiceExports}, named as in a spec. {@code plain} are the variables that are no proxy whatever their name. */
+    /**
+     * Parses a drop-in or a {@link ServiceExports} file into spec attributes.
+     *
+     * @param plain the variables to report under {@code environment} even if they have the name of a proxy variable
+     */
     public static Entries seen(String file, Set<String> plain) {
         TreeMap<String, String> environment = new TreeMap<>(ServiceExports.read(file));
         TreeMap<String, Value> proxy = new TreeMap<>();

@@ -6,7 +6,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The environment of a service that a script starts, as a file of its own that is skep's alone and that a POSIX shell reads. */
+/**
+ * Renders and parses the POSIX shell file that holds the environment of a service started by an init script. skep owns
+ * the whole file.
+ */
 final class ServiceExports {
 
     private static final String HEAD = "# Written by skep; changes made here are lost.\n";
@@ -15,7 +18,7 @@ final class ServiceExports {
 
     private ServiceExports() {}
 
-    /** The file; empty where there are no variables. */
+    /** Returns the file's content, or an empty string if there are no variables. */
     static String of(SortedMap<String, String> variables) {
         return variables.isEmpty()
                 ? ""
@@ -25,7 +28,7 @@ final class ServiceExports {
                         .collect(Collectors.joining("", HEAD, ""));
     }
 
-    /** The variables of a file. */
+    /** Returns the variables that a file exports. */
     static Map<String, String> read(String file) {
         TreeMap<String, String> variables = new TreeMap<>();
         EXPORT.matcher(file)

@@ -6,8 +6,9 @@ import io.skep.provision.engine.spec.ListenAddress;
 import java.util.Optional;
 
 /**
- * Where the engine's socket unit listens besides its own socket, as a drop-in file that is skep's alone. systemd holds the port: the unit's flag
- * {@code -H fd://} stays as it is packaged, and whoever asks while the engine restarts waits instead of being refused. See systemd.socket(5).
+ * Renders and parses the drop-in that adds a TCP address to the engine's socket unit. skep owns the whole file. Because
+ * systemd holds the port, the packaged {@code -H fd://} flag stays unchanged, and clients that connect during a restart
+ * wait instead of being refused. See systemd.socket(5).
  */
 public final class SocketDropIn {
 
@@ -15,18 +16,21 @@ public final class SocketDropIn {
 
     private SocketDropIn() {}
 
-    /** The file for a spec whose values are all known; empty where none is needed. */
+    /** Returns the file's content for a fully resolved spec, or an empty string if no file is needed. */
     static String of(Entries spec) {
         return EngineSpec.listen(spec).map(SocketDropIn::of).orElse("");
     }
 
-    /** An address that the host does not have yet when it starts must not keep its engine from starting. */
+    /**
+     * Returns the file's content for an address. {@code FreeBind} lets the engine start at boot before the host has
+     * that address.
+     */
     static String of(ListenAddress address) {
         return "# Written by skep; changes made here are lost.\n[Socket]\n" + LISTEN + address.text()
                 + "\nFreeBind=true\n";
     }
 
-    /** The address a file names. */
+    /** Returns the listen address in a file, if any. */
     public static Optional<ListenAddress> seen(String file) {
         return file.lines()
                 .map(String::strip)

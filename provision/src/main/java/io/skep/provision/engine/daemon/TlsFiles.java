@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files with which an engine shows who it is, where Docker Machine had them, and where it listens. The private key is written and never
- * read.
+ * The files that hold an engine's TLS identity and listen address. Certificates use the same paths as in Docker
+ * Machine. The private key is written but never read.
  *
- * @param socket the drop-in of its socket; empty where there is none
- * @param machine what Docker Machine made of its service: it opens the port by itself and takes no socket. Skep writes none, and it goes with the
- *     first certificate; empty where there is none
- * @param authorities it trusts, in PEM; empty where there are none
- * @param certificate its own, in PEM; empty where there is none
- * @param key a new private key in PEM, for a new certificate
+ * @param socket the drop-in of the socket unit, or empty if there is none
+ * @param machine Docker Machine's service drop-in, which opens the port itself instead of using socket activation, or
+ *     empty if there is none; skep never writes it, and removes it when it installs the first certificate
+ * @param authorities the trusted CA certificates in PEM format, or empty if there are none
+ * @param certificate the engine's certificate in PEM format, or empty if there is none
+ * @param key the private key in PEM format, present only with a newly issued certificate
  */
 public record TlsFiles(String socket, String machine, String authorities, String certificate, Optional<String> key) {
 
@@ -27,13 +27,13 @@ public record TlsFiles(String socket, String machine, String authorities, String
     static final String CERTIFICATE = "/etc/docker/server.pem";
     static final String KEY = "/etc/docker/server-key.pem";
 
-    /** They are replaced as a whole and never written to. */
+    /** The mode of certificate files, which are replaced as a whole and never modified. */
     private static final String READ_ONLY = "0444";
 
-    /** All of them, for keeping them. */
+    /** The paths of all these files, for the backup. */
     static final List<String> ALL = List.of(SOCKET, MACHINE, AUTHORITIES, CERTIFICATE, KEY);
 
-    /** An engine without certificates. */
+    /** The files of an engine without TLS. */
     static final TlsFiles NONE = new TlsFiles("", "", "", "", Optional.empty());
 
     static TlsFiles of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
@@ -45,7 +45,7 @@ public record TlsFiles(String socket, String machine, String authorities, String
                 Optional.empty());
     }
 
-    /** Writes what differs from {@code before}; the caller has kept that. */
+    /** Writes the files that differ from {@code before}. The caller is responsible for the backup. */
     void write(Connection host, TlsFiles before) throws RemoteException, InterruptedException {
         put(host, AUTHORITIES, authorities, before.authorities, READ_ONLY);
         if (key.isPresent()) {
@@ -58,7 +58,10 @@ public record TlsFiles(String socket, String machine, String authorities, String
         put(host, SOCKET, socket, before.socket, "0644");
     }
 
-    /** Whether the engine's socket has to be opened anew; an engine that opened its own ports put another file in the place of systemd's socket. */
+    /**
+     * Returns whether the engine's socket must be reopened. That includes a change of Docker Machine's drop-in, because
+     * an engine that opens its own sockets replaces systemd's socket file.
+     */
     public boolean listensElsewhere(TlsFiles before) {
         return !socket.equals(before.socket) || !machine.equals(before.machine);
     }
@@ -81,6 +84,6 @@ public record TlsFiles(String socket, String machine, String authorities, String
 
     @Override
     public String toString() {
-        return "certificate, and where it listens: " + socket;
+        return "TLS files with socket drop-in: " + socket;
     }
 }

@@ -1,4 +1,7 @@
-/** Reads and writes what an installed engine consists of on a host: daemon.json, service units, TLS files and users. */
+/**
+ * Reads and writes the configuration of an installed engine ({@code daemon.json}, service units, TLS files and users),
+ * reads its status and controls its service.
+ */
 @NullMarked
 package io.skep.provision.engine.daemon;
 

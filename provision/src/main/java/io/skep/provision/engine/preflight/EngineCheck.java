@@ -50,8 +50,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param spec the desired state, unresolved
  * @param steps the engine's steps in the plan
- * @param member whether the host is to be in the swarm
- * @param disruptive whether the plan changes or removes a node that exists
+ * @param member whether the host will be in the swarm
+ * @param subject the host that the check can query
+ * @param disruptive whether the plan changes or removes an existing node
  */
 record EngineCheck(
         PreflightContext context,
@@ -66,13 +67,16 @@ record EngineCheck(
     private static final String OPTIONS = "options";
     private static final String LOG_DRIVER = "log-driver";
     private static final String LOG_OPTS = "log-opts";
-    private static final String REMEDY = "Correct the engine block or the host, then run skep apply";
+    private static final String REMEDY = "Correct the engine block or the host, then run `skep apply`";
 
-    /** What there is to ask. */
+    /** Which host, if any, the check can query. */
     enum Subject {
         /** The host that the steps will run on. */
         THE_HOST,
-        /** A host that is replaced by one with the same settings: it has the same packages, but its files go with it. */
+        /**
+         * A host that will be replaced by one with the same settings. It offers the same packages, but its files will
+         * be lost.
+         */
         IDENTICAL_HOST,
         NO_HOST
     }
@@ -174,7 +178,10 @@ record EngineCheck(
         }
     }
 
-    /** The files after the change. Certificates are left out, because issuing one needs an authority that the plan may still have to create. */
+    /**
+     * Returns the files after the change. Certificates are left out, because issuing one needs a certificate authority
+     * that the plan may still have to create.
+     */
     private static EngineFiles merged(EngineHost host, EngineFiles before, Entries wanted, ConfigureEngine step)
             throws RemoteException, InterruptedException {
         Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
@@ -192,7 +199,11 @@ record EngineCheck(
                 ours ? new TlsFiles(found.socket(), "", found.authorities(), found.certificate(), found.key()) : found);
     }
 
-    /** The installed dockerd cannot judge a key or value that only the next version knows. It can tell that a key outside the list is not its own. */
+    /**
+     * Validates {@code daemon.json} before an upgrade. The installed dockerd cannot judge a key or value that only the
+     * new version supports, so its rejection is usually just a warning. It can confirm that a key missing from {@link
+     * DaemonKeys#KNOWN} is unsupported.
+     */
     private static List<EngineProblem> validatedForUpgrade(
             EngineHost host, EngineFiles before, EngineFiles after, Entries wanted)
             throws RemoteException, InterruptedException {
@@ -204,7 +215,8 @@ record EngineCheck(
         if (!unknown.isEmpty()) {
             return unknown;
         }
-        // The new version starts with the present file first, and a value of the wrong type is wrong in every version.
+        // The new version first starts with the current file, and a value of the wrong type is invalid in every
+        // version.
         boolean certain = rejection.get().contains("cannot unmarshal")
                 || (before.daemon().equals(after.daemon())
                         && !DaemonKeys.KNOWN.containsAll(after.daemon().propertyNames()));
@@ -215,7 +227,7 @@ record EngineCheck(
                                 false,
                                 host.name(),
                                 "the installed Docker Engine rejects the new daemon.json: " + rejection.get(),
-                                "The upgrade fails unless the new version accepts it"));
+                                "The upgrade will fail unless the new version accepts it"));
     }
 
     private static EngineProblem rejected(EngineHost host, String why) {
@@ -223,10 +235,13 @@ record EngineCheck(
                 true,
                 host.name(),
                 "Docker Engine rejects the daemon.json that this plan would leave: " + why,
-                "Correct the engine block or " + EngineFiles.DAEMON + " on the host, then run skep apply");
+                "Correct the engine block or " + EngineFiles.DAEMON + " on the host, then run `skep apply`");
     }
 
-    /** A near miss of a known key is a typo. Any other key may belong to a version that is newer than the list. */
+    /**
+     * Reports options that are not known keys. A near miss of a known key is a typo and is fatal. Any other key is a
+     * warning, because a newer version may support it.
+     */
     private static List<EngineProblem> unknownOptions(String host, Entries wanted) {
         return Values.entriesOf(wanted, OPTIONS).entries().keySet().stream()
                 .filter(key -> !DaemonKeys.KNOWN.contains(key))
@@ -235,14 +250,17 @@ record EngineCheck(
                     return new EngineProblem(
                             meant.isPresent(),
                             host,
-                            "options has \"" + key + "\", which is not a known key of daemon.json",
+                            "options contains \"" + key + "\", which is not a known key of daemon.json",
                             meant.map(known -> "Change it to \"" + known + "\"")
-                                    .orElse("The engine will not start unless its version has this key"));
+                                    .orElse("The engine will not start unless its version supports this key"));
                 })
                 .toList();
     }
 
-    /** dockerd checks log options only when it starts a container, so one is started with them. Credentials must stay out of its arguments. */
+    /**
+     * Checks new log settings by starting a container with them, because dockerd validates them only then. Skips the
+     * check if it would put a credential on the command line.
+     */
     private Optional<EngineProblem> logging(EngineHost host, ObjectNode before, ObjectNode after)
             throws RemoteException, InterruptedException {
         Set<String> changed = DaemonSettings.changed(before, after);
@@ -264,14 +282,14 @@ record EngineCheck(
             return Optional.empty();
         }
         Optional<String> failure = ContainerCheck.failure(host, options);
-        // If no container starts with the present settings either, the new ones may not be the cause.
+        // If no container starts with the current settings either, the new ones may not be the cause.
         return failure.isEmpty() || ContainerCheck.failure(host, offline).isPresent()
                 ? Optional.empty()
                 : Optional.of(new EngineProblem(
                         true,
                         host.name(),
                         "no container starts with the new log settings: " + failure.get(),
-                        "Correct log_driver or log_opts, then run skep apply"));
+                        "Correct log_driver or log_opts, then run `skep apply`"));
     }
 
     private static boolean pinned(Entries wanted) {
@@ -282,7 +300,7 @@ record EngineCheck(
         HostFacts facts = host.facts();
         Optional<EngineInstaller> installer = EngineSources.find(facts, wanted).filter(EngineInstaller::renewable);
         Optional<String> version = Values.textOf(wanted, EngineSpec.VERSION);
-        // The version may come with the host's image.
+        // The host's image may already include this version.
         if (installer.isPresent()
                 && !EngineVersion.fits(version.orElse(""), host.status().binary())
                 && !AvailableEngine.of(host, installer.get(), facts, version, false).whole()) {
@@ -294,7 +312,7 @@ record EngineCheck(
         return steps.stream().anyMatch(kind::isInstance);
     }
 
-    /** The spec in clear, without the attributes and options that are known only after apply. */
+    /** Returns the spec in plaintext, without the attributes and options that are known only after apply. */
     private Entries resolvable(Entries desired) {
         Entries known = context.known(desired);
         return context.resolve(withoutUnknown(
@@ -307,7 +325,10 @@ record EngineCheck(
         return new Entries(kept);
     }
 
-    /** A saved plan masks secrets, so only resolving a value tells whether it can be computed yet. */
+    /**
+     * Returns whether a value is known only after apply. A saved plan masks secrets, so the only way to find out is to
+     * resolve the value.
+     */
     private boolean unknown(Value value) {
         try {
             context.resolve(Entries.NONE.with("value", value));

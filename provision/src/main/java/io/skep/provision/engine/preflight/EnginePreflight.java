@@ -78,7 +78,7 @@ public final class EnginePreflight {
         return EngineCheck.Subject.THE_HOST;
     }
 
-    /** The hosts that {@link #problems} contacts. */
+    /** Returns the hosts that {@link #problems} connects to. */
     public SortedSet<Address> hosts() {
         return checks.values().stream()
                 .filter(check -> check.subject() != EngineCheck.Subject.NO_HOST)
@@ -110,10 +110,11 @@ public final class EnginePreflight {
     }
 
     /**
-     * For doctor: what in the current settings of a host would keep its engine from starting, or from joining the swarm.
+     * Returns the problems in a host's current settings that would keep its engine from starting or from joining the
+     * swarm. {@code skep doctor} reports them.
      *
      * @param name the host's name
-     * @param member whether the host is to be in the swarm
+     * @param member whether the host will be in the swarm
      */
     public static List<EngineProblem> ofCurrentSettings(String name, ReadOnlyConnection host, boolean member)
             throws RemoteException, InterruptedException {

@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Shows what a plan would otherwise hide. An engine that exists but is not in the state is planned as "created", without differences, so its
- * restart and the settings it loses are named here. So is the restart of an engine outside the swarm, which has no drain to show for it.
+ * Warns about restarts and lost settings that a plan would not otherwise show. An existing engine that is not in the
+ * state is planned as a create, which lists no differences. The restart of an engine outside the swarm has no drain
+ * step that would reveal it.
  */
 public final class EngineRestartWarnings implements OrderRule {
 
@@ -46,7 +47,7 @@ public final class EngineRestartWarnings implements OrderRule {
                 OverwrittenSettings.warning(engine, differences).ifPresent(warnings::add);
             } else if (planned.change(engine) instanceof Change.Update update
                     && planned.spec(engine.as("node")).isEmpty()) {
-                // A restart for a certificate has a warning of its own.
+                // A restart for a certificate has its own warning.
                 differences = update.differences().stream()
                         .filter(each -> !each.path().startsWith("tls."))
                         .toList();
@@ -64,8 +65,7 @@ public final class EngineRestartWarnings implements OrderRule {
                 (cause, hosts) -> warnings.add(
                         Diagnostic.warning(
                                         "Docker Engine will restart",
-                                        "The running engine on " + String.join(", ", hosts) + " restarts for " + cause
-                                                + ".")
+                                        "The running engine on " + String.join(", ", hosts) + " will restart because of " + cause + ".")
                                 .withHint(
                                         "Unless live-restore is on, its containers stop, and only those with a restart policy start again.")));
         return warnings;

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Nodes talk to managers through their engine's proxy, unless told not to. Adds no edges; where the usual {@code no_proxy} leaves out addresses that
- * are written for managers, it warns with the list to write. To change the list unasked would restart all engines whenever a manager is lost.
+ * Warns if nodes would reach a manager through their engine's proxy, which they do unless {@code no_proxy} covers it.
+ * If the default {@code no_proxy} omits a configured manager address, the warning gives the list to set. skep does not
+ * extend the list itself, because every engine would then restart whenever a manager is lost. This rule adds no edges.
  */
 public final class ManagerProxyWarning implements OrderRule {
 
@@ -51,17 +52,19 @@ public final class ManagerProxyWarning implements OrderRule {
         List<String> near = Values.textsOf(Values.entriesOf(spec(planned, proxied.get()), "proxy"), "no_proxy");
         return List.of(Diagnostic.warning(
                         "Managers would be reached through the proxy",
-                        planned.told(proxied.get()) + " has a proxy, and " + String.join(", ", far)
-                                + " are in no private network.")
+                        planned.told(proxied.get()) + " uses a proxy, and these manager addresses are not in a private network: " + String.join(", ", far) + ".")
                 .withHint(Stream.concat(near.stream(), far.stream())
-                        .collect(Collectors.joining("\", \"", "Write in each block proxy: no_proxy = [\"", "\"]"))));
+                        .collect(Collectors.joining("\", \"", "Set this in each proxy block: no_proxy = [\"", "\"]"))));
     }
 
     private static Entries spec(PlanContext planned, Address address) {
         return planned.spec(address).orElse(Entries.NONE);
     }
 
-    /** What a node is to advertise, without a port; an interface's address is not known before the host is. */
+    /**
+     * Returns the address that a node will advertise, without the port. The address of an interface is not known until
+     * the host exists.
+     */
     private static Optional<String> address(PlanContext planned, Address node) {
         if (spec(planned, node).get("advertise_addr") instanceof Value.Text(String advertised)) {
             return Optional.of(advertised.replaceFirst("^([0-9.]+):\\d+$|^\\[(.*)]:\\d+$", "$1$2"));
@@ -72,7 +75,7 @@ public final class ManagerProxyWarning implements OrderRule {
                 : Optional.empty();
     }
 
-    /** Whether it is an address or a range, and no private one. */
+    /** Returns whether the text is a public IP address or range. */
     private static boolean far(String written) {
         try {
             InetAddress address = InetAddress.ofLiteral(written.replaceFirst("/\\d+$", ""));

@@ -51,7 +51,7 @@ public final class DaemonKeys {
 
     private DaemonKeys() {}
 
-    /** The key that sets the same thing as a flag of dockerd, such as {@code labels} for {@code --label}. */
+    /** Returns the key that is equivalent to a dockerd flag, such as {@code labels} for {@code --label}. */
     public static String ofFlag(String flag) {
         if (!flag.startsWith("--")) {
             return SHORT_FLAGS.getOrDefault(flag.substring(1, 2), flag);
@@ -61,7 +61,9 @@ public final class DaemonKeys {
         return repeatable ? name + "s" : IRREGULAR_FLAGS.getOrDefault(name, name);
     }
 
-    /** Whether a setting that the topology does not mark as sensitive looks like it holds a credential. */
+    /**
+     * Returns whether a setting appears to hold a credential, even though the topology does not mark it as sensitive.
+     */
     public static boolean mayHoldCredential(String setting) {
         return CREDENTIAL.matcher(setting).find();
     }

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Where an engine's programs come from: the attribute {@code source} of an engine's block. */
+/** Where an engine is installed from: the {@code source} attribute of an engine block. */
 public enum EngineSource {
-    /** The packages of the host's own distribution; also where nothing is written. */
+    /** The packages of the host's distribution. This is the default. */
     DISTRIBUTION,
-    /** Docker's packages, from its own repository or a mirror of it: the block {@code repository}. */
+    /** Docker's packages, from its repository or from the mirror in the {@code repository} block. */
     DOCKER,
-    /** An archive of the engine's programs: the block {@code archive}. */
+    /** An archive of static binaries, given in the {@code archive} block. */
     ARCHIVE,
-    /** A bundle that {@code skep bundle} has made: the block {@code bundle}. */
+    /** A bundle created by {@code skep bundle}, given in the {@code bundle} block. */
     BUNDLE,
-    /** A shell script of the user's own: the block {@code script}. */
+    /** A user-supplied shell script, given in the {@code script} block. */
     SCRIPT,
-    /** Nobody skep knows: an engine that is there is configured, and none is installed. */
+    /** No source. skep configures an existing engine but never installs one. */
     NONE;
 
     public static final String ATTRIBUTE = "source";
@@ -34,7 +34,7 @@ public enum EngineSource {
     public static final String FILE = "file";
     public static final String SHA256 = "sha256";
 
-    /** What may be written of a repository. */
+    /** The schema of the {@code repository} block. */
     public static final Schema REPOSITORY_SCHEMA = Schema.of(
             optional(CHANNEL, new Type.Text(), "The repository channel: \"stable\" (the default) or \"test\"."),
             optional(
@@ -43,19 +43,19 @@ public enum EngineSource {
                     "A mirror of Docker's repository for this system: the directory that holds \"dists\" and the key \"gpg\"."),
             optional(FINGERPRINT, new Type.Text(), "The full fingerprint of the mirror's signing key."));
 
-    /** What may be written of an archive or a script. */
+    /** The schema of the {@code archive} and {@code script} blocks. */
     public static final Schema FILE_SCHEMA = Schema.of(
             optional(FILE, new Type.Text(), "A file on this machine, relative to the topology's directory."),
             optional(URL, new Type.Text(), "A URL that the host downloads instead of receiving file."),
             optional(SHA256, new Type.Text(), "The SHA-256 of it; another one is refused."));
 
-    /** What may be written of a bundle. */
+    /** The schema of the {@code bundle} block. */
     public static final Schema BUNDLE_SCHEMA = Schema.of(optional(
             FILE,
             new Type.Text(),
             "The output of skep bundle, relative to the topology's directory. All its images are loaded."));
 
-    /** The word for it in a topology. */
+    /** Returns the name of this source in a topology. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -64,7 +64,7 @@ public enum EngineSource {
         return Arrays.stream(values()).map(EngineSource::word).toList();
     }
 
-    /** What a spec says; empty where it leaves an engine that is there to whoever installed it. */
+    /** Returns the source that a spec sets. If it sets none, an existing engine is accepted wherever it came from. */
     public static Optional<EngineSource> of(Entries spec) {
         return Values.textOf(spec, ATTRIBUTE)
                 .flatMap(word -> Arrays.stream(values())

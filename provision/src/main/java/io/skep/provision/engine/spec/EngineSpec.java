@@ -13,7 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** From the block to the spec, and what is in a spec. Pure. */
+/**
+ * Defines the attribute names of an engine's spec, with functions that read, merge and compare specs. Has no side
+ * effects.
+ */
 public final class EngineSpec {
     public static final String ROOTLESS = "rootless";
 
@@ -42,7 +45,7 @@ public final class EngineSpec {
     public static final String CERTIFICATE = "certificate";
     public static final Value TRUE = Values.bool(true);
 
-    /** What tells of the engine's programs: where one of them differs, others are installed. */
+    /** The attributes that identify the engine's binaries. A change to any of them installs different ones. */
     public static final Set<String> PROGRAMS =
             Set.of(VERSION, EngineSource.ATTRIBUTE, EngineSource.ARCHIVE.word(), EngineSource.BUNDLE.word());
 
@@ -65,19 +68,19 @@ public final class EngineSpec {
 
     private EngineSpec() {}
 
-    /** Whether an engine that does not work in another version is taken back to the one before. */
+    /** Returns whether a failed version change is rolled back to the previous version. */
     public static boolean rollsBack(Entries spec) {
         return Values.textOf(spec, ON_FAILURE).filter(ROLLBACK::equals).isPresent();
     }
 
 
-    /** Where an engine is to listen for clients with certificates, in a spec whose values are known. */
+    /** Returns the TLS listen address of a fully resolved spec, if it has one. */
     public static Optional<ListenAddress> listen(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, TLS), LISTEN).flatMap(ListenAddress::of);
     }
 
 
-    /** The settings of {@code before} that {@code after} has no more: what must be taken back. */
+    /** Returns the settings of {@code before} that {@code after} no longer has, which must be removed from the host. */
     public static Entries dropped(Entries before, Entries after) {
         TreeMap<String, Value> dropped = new TreeMap<>();
         before.entries().forEach((name, value) -> {
@@ -94,7 +97,7 @@ public final class EngineSpec {
         return new Entries(dropped);
     }
 
-    /** All attributes and keys of maps that either spec has; {@code over} wins. */
+    /** Returns the union of two specs, with maps merged by key. Values in {@code overrides} take precedence. */
     public static Entries united(Entries under, Entries over) {
         TreeMap<String, Value> united = new TreeMap<>(under.entries());
         over.entries().forEach((name, value) -> united.put(name, merged(under.get(name), value)));

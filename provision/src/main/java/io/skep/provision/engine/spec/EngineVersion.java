@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Versions of an engine as people write them: the whole of it, its beginning, or a range. {@code ~> 28.5} is 28.5 and whatever is newer within 28;
- * {@code ~> 28.5.1} is 28.5.1 and whatever is newer within 28.5, as in Terraform.
+ * Matches engine versions against constraints. A constraint is a full version, a prefix or a range. As in Terraform,
+ * {@code ~> 28.5} allows 28.5 and any later 28.x, and {@code ~> 28.5.1} allows 28.5.1 and any later 28.5.x.
  */
 public final class EngineVersion {
 
@@ -15,20 +15,21 @@ public final class EngineVersion {
 
     private EngineVersion() {}
 
-    /** Whether it can be any version at all. */
+    /** Returns whether the text is a syntactically valid constraint. */
     public static boolean understood(String wanted) {
         return RANGE.matcher(wanted).matches() || wanted.matches("[0-9A-Za-z][0-9A-Za-z.+:~_-]*");
     }
 
     /**
-     * Whether an engine's version is one that was asked for. {@code 20.10} is {@code 20.10.24+dfsg1} and not {@code 20.1}; a package's version asked
-     * for, {@code 5:28.5.2-1~debian.12~bookworm}, is that of the engine in it.
+     * Returns whether an engine's version satisfies a constraint. {@code 20.10} matches {@code 20.10.24+dfsg1}, but
+     * {@code 20.1} does not. A package version such as {@code 5:28.5.2-1~debian.12~bookworm} matches the engine in that
+     * package.
      */
     public static boolean fits(String wanted, String version) {
         return packaged(wanted, version) || begins(upstream(wanted), version);
     }
 
-    /** Whether a package's version, with or without an epoch, is one that was asked for. */
+    /** Returns whether a package version, with or without an epoch, satisfies a constraint. */
     public static boolean packaged(String wanted, String version) {
         String upstream = upstream(version);
         Matcher range = RANGE.matcher(wanted);
@@ -37,13 +38,18 @@ public final class EngineVersion {
                 : version.equals(wanted) || upstream.equals(wanted) || begins(upstream, wanted);
     }
 
-    /** Whether a version, or all that were asked for, are before a major one; of what begins with no number nobody knows. */
+    /**
+     * Returns whether a version, or every version that a constraint allows, is older than a major version. Returns
+     * false if the text does not start with a number.
+     */
     public static boolean before(int major, String version) {
         int[] numbers = numbers(beginning(version));
         return numbers.length > 0 && numbers[0] < major;
     }
 
-    /** What every version that was asked for begins with: {@code 28.5} where that is {@code ~> 28.5.1}. */
+    /**
+     * Returns the prefix shared by all versions that a constraint allows, such as {@code 28.5} for {@code ~> 28.5.1}.
+     */
     static String beginning(String wanted) {
         Matcher range = RANGE.matcher(wanted);
         return range.matches() ? range.group(1).replaceFirst("\\.\\d+$", "") : upstream(wanted);

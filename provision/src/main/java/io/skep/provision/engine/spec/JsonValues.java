@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** JSON as engines read and print it, to values and back. */
+/** Converts between {@link Value}s and the JSON that engines read and print. */
 public final class JsonValues {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
@@ -27,12 +27,12 @@ public final class JsonValues {
 
     private JsonValues() {}
 
-    /** The entries of an object; none where the text is no JSON object. */
+    /** Parses a JSON object into entries. Returns no entries if the text is not a JSON object. */
     public static Entries entries(String text) {
         return object(text).map(JsonValues::read).map(Entries.class::cast).orElse(Entries.NONE);
     }
 
-    /** Reads an object; empty where the text is no JSON object. */
+    /** Parses a JSON object. Returns empty if the text is not a JSON object. */
     public static Optional<ObjectNode> object(String text) {
         try {
             return MAPPER.readTree(text) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
@@ -41,7 +41,7 @@ public final class JsonValues {
         }
     }
 
-    /** The object as a file for people and engines. */
+    /** Returns the object as pretty-printed UTF-8 with a trailing newline. */
     public static byte[] file(ObjectNode object) {
         return (MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(object) + "\n")
                 .getBytes(StandardCharsets.UTF_8);
@@ -51,7 +51,7 @@ public final class JsonValues {
         return NODES.objectNode();
     }
 
-    /** A value that is fully known; a secret gives its content. */
+    /** Converts a fully known value to JSON. Secrets are converted to their plaintext. */
     public static JsonNode of(Value value) {
         return switch (value) {
             case Value.Text(String text) -> NODES.stringNode(text);
@@ -69,7 +69,7 @@ public final class JsonValues {
             }
             case Value.Secret(Value inner, var _) -> of(inner);
             case Value.Later _, Value.Masked _ ->
-                throw new IllegalArgumentException("a value is not known at the moment of use");
+                throw new IllegalArgumentException("cannot convert an unknown or masked value to JSON");
         };
     }
 
@@ -92,7 +92,7 @@ public final class JsonValues {
         };
     }
 
-    /** As the parser would make it, so that a file that says the same is the same. */
+    /** Returns the node type that the parser would produce for the number, so that equal files compare equal. */
     private static JsonNode whole(long number) {
         return number == (int) number ? NODES.numberNode((int) number) : NODES.numberNode(number);
     }

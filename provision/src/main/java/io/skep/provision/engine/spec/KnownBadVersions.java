@@ -13,37 +13,40 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Versions of Docker Engine that are known to break swarms, each with its date and source: {@code known-bad.txt} beside this class.
+ * A Docker Engine version that is known to break swarms. The entries come from the resource {@code known-bad.txt} next
+ * to this class.
  *
- * @param version the beginning of the versions that are bad: {@code 28.2}
- * @param date when that was told, {@code 2025-06-11}
- * @param source where
- * @param trouble what breaks, and what is better
+ * @param version the prefix of the affected versions, such as {@code 28.2}
+ * @param date when the problem was reported, such as {@code 2025-06-11}
+ * @param source the URL of the report
+ * @param trouble what breaks, and which version to use instead
  */
 public record KnownBadVersions(String version, String date, String source, String trouble) {
 
-    /** Read once a topology names a version: most checks of one need none. */
+    /** Loads the list lazily, because it is needed only if a topology sets a version. */
     private static final class Known {
         private static final List<KnownBadVersions> ALL = read();
     }
 
-    /** All that are known. */
+    /** Returns all entries. */
     static List<KnownBadVersions> all() {
         return Known.ALL;
     }
 
-    /** What to say of the version in an engine's block; empty where nothing bad is known of it. */
+    /** Returns a warning if the version in an engine block is known to be bad. */
     public static Optional<Diagnostic> warning(Address block, Entries body, SourceRange place) {
         return Values.textOf(body, EngineSpec.VERSION)
                 .flatMap(KnownBadVersions::of)
                 .map(bad -> Diagnostic.warning(
-                        "Engine version known to be bad",
-                        block + ": of Docker Engine " + bad.version + " is known since " + bad.date + ": " + bad.trouble
-                                + " (" + bad.source + ").",
+                        "Engine version has a known issue",
+                        block + ": Docker Engine " + bad.version + " has had a known issue since " + bad.date + ": " + bad.trouble + " (" + bad.source + ").",
                         place));
     }
 
-    /** What is known of a version as people write it; a part of one such as {@code 28} may be a good one. */
+    /**
+     * Returns the entry that covers a version constraint. A broader constraint such as {@code 28} has no entry, because
+     * it also allows good versions.
+     */
     static Optional<KnownBadVersions> of(String asked) {
         String upstream = EngineVersion.beginning(asked);
         return all().stream()
@@ -56,7 +59,7 @@ public record KnownBadVersions(String version, String date, String source, Strin
     private static List<KnownBadVersions> read() {
         try (InputStream stream = KnownBadVersions.class.getResourceAsStream("known-bad.txt")) {
             if (stream == null) {
-                throw new IllegalStateException("known-bad.txt is not packed");
+                throw new IllegalStateException("the resource known-bad.txt is missing");
             }
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

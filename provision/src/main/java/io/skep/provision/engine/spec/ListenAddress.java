@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where an engine listens for clients with certificates.
+ * The address on which an engine accepts TLS clients.
  *
- * @param address an IP address in the shape Java prints
- * @param port 2376 where none is written
+ * @param address an IP address, as {@link InetAddress#getHostAddress} formats it
+ * @param port the port, 2376 by default
  */
 public record ListenAddress(String address, int port) {
 
@@ -20,7 +20,10 @@ public record ListenAddress(String address, int port) {
             Pattern.compile("(?:\\[(?<six>[^\\]]+)]|(?<plain>[^\\[\\]]+?))(?::(?<port>\\d{1,5}))?");
     private static final int LAST_PORT = 65_535;
 
-    /** Reads {@code 10.0.0.5}, {@code 10.0.0.5:2376}, {@code ::1} or {@code [::1]:2376}; empty for anything else. */
+    /**
+     * Parses {@code 10.0.0.5}, {@code 10.0.0.5:2376}, {@code ::1} or {@code [::1]:2376}. Returns empty for anything
+     * else.
+     */
     public static Optional<ListenAddress> of(String text) {
         if (SubjectAltNames.isAddress(text)) {
             return Optional.of(new ListenAddress(plain(text), USUAL_PORT));
@@ -36,12 +39,12 @@ public record ListenAddress(String address, int port) {
                 : Optional.empty();
     }
 
-    /** Whether it means every address of the host. */
+    /** Returns whether this is the wildcard address, which stands for all addresses of the host. */
     public boolean everywhere() {
         return InetAddress.ofLiteral(address).isAnyLocalAddress();
     }
 
-    /** As systemd and Docker write it. */
+    /** Returns the address and port in the notation of systemd and Docker. */
     public String text() {
         return (address.contains(":") ? "[" + address + "]" : address) + ":" + port;
     }

@@ -1,4 +1,4 @@
-/** The attributes of an engine: version, source and listen address. */
+/** The attributes of an engine's spec, such as its version, source and listen address, and their JSON form. */
 @NullMarked
 package io.skep.provision.engine.spec;
 

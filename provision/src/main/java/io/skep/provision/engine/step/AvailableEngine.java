@@ -12,15 +12,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What an installer has for a host.
+ * The engine versions that an installer offers for a host.
  *
- * @param wanted version; empty where any will do
- * @param prepared what came of {@link EngineInstaller#prepare}
- * @param printed by {@link EngineInstaller#offer} after it
+ * @param wanted the version constraint, or empty if any version is acceptable
+ * @param prepared the result of {@link EngineInstaller#prepare}
+ * @param printed the output of {@link EngineInstaller#offer}, run afterwards
  */
 public record AvailableEngine(EngineInstaller installer, Optional<String> wanted, CommandResult prepared, String printed) {
 
-    /** Prepares the host and asks what there is; {@code anew} as for {@link EngineInstaller#prepare}. */
+    /**
+     * Prepares the host and lists the available versions.
+     *
+     * @param anew whether to force an update of the package index, see {@link EngineInstaller#prepare}
+     */
     public static AvailableEngine of(
             EngineHost host, EngineInstaller installer, HostFacts facts, Optional<String> wanted, boolean anew)
             throws RemoteException, InterruptedException {
@@ -32,12 +36,12 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> wanted
                 host.connection().look(installer.offer()).out());
     }
 
-    /** Whether all that is needed is there. */
+    /** Returns whether the preparation succeeded and a suitable version is available. */
     public boolean whole() {
         return prepared.ok() && !versions().isEmpty() && (wanted.isEmpty() || exact().isPresent());
     }
 
-    /** The version that is installed; empty where there is none. */
+    /** Returns the version that would be installed, or empty if none is available. */
     Optional<String> next() {
         return exact().or(() -> versions().stream().findFirst());
     }
@@ -46,7 +50,10 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> wanted
         return installer.install(exact(), printed);
     }
 
-    /** Downloads the packages, if the installer can. Other failures than of the download itself are left to the installation, which releases holds first. */
+    /**
+     * Downloads the packages if the installer supports that, and returns the error if the download fails. Other errors
+     * are left to the installation, which releases package holds first.
+     */
     Optional<String> downloadFailure(EngineHost host, String id) throws RemoteException, InterruptedException {
         Optional<Command> download = installer.download(exact(), printed);
         if (download.isEmpty()) {
@@ -59,7 +66,7 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> wanted
         return failed ? Optional.of(InstallEngine.complaints(output.out())) : Optional.empty();
     }
 
-    /** Fails where there is nothing to install, with what there is. */
+    /** Fails if no suitable version can be installed. The error lists the available versions. */
     public void check(String host) {
         if (!prepared.ok() && !installer.renewable()) {
             throw new UserError(
@@ -67,13 +74,12 @@ public record AvailableEngine(EngineInstaller installer, Optional<String> wanted
         }
         String trouble = prepared.ok()
                 ? ""
-                : ". Fetching the lists of packages failed: " + InstallEngine.complaints(prepared.out());
+                : ". Updating the package index failed: " + InstallEngine.complaints(prepared.out());
         if (versions().isEmpty()) {
-            throw new UserError(host + ": there is no Docker Engine in " + installer.source() + trouble);
+            throw new UserError(host + ": Docker Engine is not available from " + installer.source() + trouble);
         }
         if (wanted.isPresent() && exact().isEmpty()) {
-            throw new UserError(host + ": there is no Docker Engine " + wanted.get() + " in " + installer.source()
-                    + "; there is " + String.join(", ", versions()) + trouble);
+            throw new UserError(host + ": Docker Engine " + wanted.get() + " is not available from " + installer.source() + ". Available versions: " + String.join(", ", versions()) + trouble);
         }
     }
 

@@ -23,9 +23,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a host ready for its engine to run as the user whom the spec names, or as root. It comes before the engine is installed, so that root's
- * never starts; one that ran as somebody else is stopped, and the acts that follow start the other. Each has images and containers of its own:
- * an engine that runs and has containers, or a place in a swarm, is refused.
+ * Prepares a host to run its engine as the spec's rootless user, or as root. This step precedes the installation, so
+ * that root's engine never starts on a rootless host. It stops an engine that runs as a different user, and later steps
+ * start the new one. Each user's engine has its own images and containers, so the step fails if the running engine has
+ * containers or is in a swarm.
  */
 public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
@@ -38,8 +39,8 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        String user = Rootless.user(spec).orElse(Rootless.asked(spec) ? "a user" : ROOT);
-        return "Have Docker Engine on " + address.label() + " run as " + user;
+        String user = Rootless.user(spec).orElse(Rootless.asked(spec) ? "an unprivileged user" : ROOT);
+        return "Set up Docker Engine on " + address.label() + " to run as " + user;
     }
 
     @Override
@@ -72,15 +73,15 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         List<String> against = new ArrayList<>();
         Optional<String> user = Rootless.user(wanted);
         if (user.isPresent() && !host.facts().systemd()) {
-            against.add("its services are not started by systemd");
+            against.add("the host does not use systemd");
         } else if (user.isPresent()) {
             against.addAll(told(host, RootlessService.hindrances(user.get())));
         }
         status.answers().ifPresent(running -> {
             if (!running.swarm().equals("inactive")) {
-                against.add("it would lose its place in a swarm");
+                against.add("it would lose its swarm membership");
             } else if (running.containers() > 0) {
-                against.add("it has containers, which it would start without");
+                against.add("it has containers that would no longer be available");
             }
         });
         Optional<String> root = Values.textOf(wanted, "data_root");
@@ -102,17 +103,19 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
 
     private static void refuse(EngineHost host, Optional<String> user, List<String> against) {
         if (!against.isEmpty()) {
-            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": "
-                    + String.join("; ", against) + ". The engine was not touched. Mend that and run skep apply");
+            throw new UserError(host.name() + ": Docker Engine cannot run as " + user.orElse(ROOT) + ": " + String.join("; ", against) + ". The engine was not changed. Fix the cause and run `skep apply` again");
         }
     }
 
-    /** Reads whose a folder is; prints nothing where there is none. */
+    /** Returns a command that prints the owner of a directory, or nothing if it does not exist. */
     public static Command owning(String folder) {
         return Command.reading("stat", "-L", "-c", "%U", "--", folder);
     }
 
-    /** From where the engine is to come, or came; where there is no package for them, they are the host's own business. */
+    /**
+     * Installs the rootless tools from the engine's configured or detected source. If that source has no package for
+     * them, the host must provide them.
+     */
     private static void installPrograms(EngineHost host, EngineStatus status, Entries wanted)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
@@ -131,8 +134,7 @@ public record ChangeEngineUser(Address address, Entries spec) implements Step {
         CommandResult done = InstallEngine.detached(host, "rootless", installation.get());
         if (!done.ok()) {
             throw new RemoteException(
-                    host.name() + ": what a rootless engine needs could not be installed: "
-                            + InstallEngine.complaints((lists.ok() ? "" : lists.out()) + done.out()),
+                    host.name() + ": the packages for rootless mode could not be installed: " + InstallEngine.complaints((lists.ok() ? "" : lists.out()) + done.out()),
                     false);
         }
     }

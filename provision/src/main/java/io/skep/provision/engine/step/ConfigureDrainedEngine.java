@@ -14,8 +14,9 @@ import io.skep.provision.engine.daemon.EngineStatus;
 import java.util.List;
 
 /**
- * {@link ConfigureEngine} on a node that the plan has drained. If the new settings are rolled back and the engine works again, this step succeeds
- * and leaves the reason in its outputs. The node's steps then reactivate the node and fail with that reason, so it does not stay drained.
+ * Runs {@link ConfigureEngine} on a node that the plan has drained. If the new settings are rolled back and the engine
+ * works again, this step succeeds and leaves the reason in its outputs. The node's steps then reactivate the node and
+ * fail with that reason, so it does not stay drained.
  */
 public record ConfigureDrainedEngine(Address address, Entries spec, Entries dropped, boolean renews) implements Step {
 

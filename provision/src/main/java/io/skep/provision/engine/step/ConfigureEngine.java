@@ -17,15 +17,16 @@ import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
 /**
- * Brings an engine's settings to what the spec says and has the engine run with them. Settings of others stay. The engine is restarted only when
- * something changed that it does not take over while it runs; where it does not come up, the old settings are put back.
+ * Applies the spec's settings to an engine and ensures that it runs with them. Unmanaged settings are preserved. The
+ * engine is restarted only for changes that it cannot reload. If it does not come up, the previous settings are
+ * restored.
  *
- * @param dropped what an earlier spec had and this one has no more
- * @param renews whether its key and certificate are made anew though they are in order
+ * @param dropped the settings of the previous spec that this spec no longer has
+ * @param renews whether to issue a new key and certificate even if the current ones are valid
  */
 public record ConfigureEngine(Address address, Entries spec, Entries dropped, boolean renews) implements Step {
 
-    /** One whose key and certificate stay as long as they are in order. */
+    /** Creates a step that keeps the key and certificate as long as they are valid. */
     public ConfigureEngine(Address address, Entries spec, Entries dropped) {
         this(address, spec, dropped, false);
     }
@@ -46,13 +47,13 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         Entries wanted = world.resolve(spec);
         EngineStatus status = host.status();
         if (!status.installed()) {
-            throw new UserError(host.name() + ": Docker Engine is not installed any more. Run plan and apply again");
+            throw new UserError(host.name() + ": Docker Engine is no longer installed. Run `skep plan` and `skep apply` again");
         }
         EngineFiles before = host.files();
         Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
         HostFacts facts = host.facts();
         tls.ifPresent(asked -> asked.check(host.name(), facts, status.installed()));
-        // Whatever a change that was broken off left, a key that fits its certificate is among it only by chance.
+        // After an interrupted change the key on the host may not match the certificate, so both are renewed.
         EngineFiles after = host.wanted(before, wanted, dropped, renews || status.pending());
         boolean unchanged = after.equals(before) && !status.pending();
         if (unchanged && status.works() && host.wrong(status, wanted).isEmpty()) {
@@ -64,7 +65,7 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         if (unchanged) {
             Optional<String> wrong = host.restarted(wanted, tls.isPresent());
             if (wrong.isPresent()) {
-                throw new UserError(host.name() + ": Docker Engine does not run as it should: " + wrong.get());
+                throw new UserError(host.name() + ": Docker Engine is not running as configured: " + wrong.get());
             }
             return host.outputs(wanted);
         }
@@ -72,7 +73,10 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         return host.outputs(wanted);
     }
 
-    /** The preflight check finds the same, but it can be skipped, and it does not see hosts that the plan creates. */
+    /**
+     * Fails if the change is certain to fail. The preflight check finds the same problems, but it can be skipped, and
+     * it cannot check hosts that the plan creates.
+     */
     private static void refuseCertainFailure(SettingsChange change) {
         Optional<EngineProblem> problem = change.flagConflicts().stream()
                 .findFirst()
@@ -104,7 +108,10 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
     }
 
-    /** The plan showed no restart, so a failed reload falls back to one only if the engine has no containers and no swarm to disturb. */
+    /**
+     * Reloads the engine and returns false if it must be restarted instead. The plan showed no restart, so a failed
+     * reload falls back to one only if the engine has no containers and is not in a swarm.
+     */
     private static boolean reloaded(EngineHost host, EngineStatus status) throws RemoteException, InterruptedException {
         if (host.connection().run(host.service().reload()).ok()) {
             return true;
@@ -115,11 +122,13 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         String why = host.journal();
         EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
         throw new UserError(
-                host.name() + ": Docker Engine did not reload its settings: " + why
-                        + ". The old file was restored, and the engine was not restarted. Fix the cause or restart the engine, then run skep apply");
+                host.name() + ": Docker Engine did not reload its settings: " + why + ". The previous file was restored, and the engine was not restarted." + " Fix the cause or restart the engine, then run `skep apply`");
     }
 
-    /** The engine would not take the file: nothing was restarted yet, so the old file is all there is to put back. */
+    /**
+     * Rolls back a file that failed validation and returns the error to throw. Nothing was restarted yet, so a healthy
+     * engine only needs its previous files restored.
+     */
     private static UserError refused(EngineHost host, EngineStatus status, String why)
             throws RemoteException, InterruptedException {
         if (status.pending() || !status.works()) {
@@ -127,11 +136,13 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
         }
         EngineFiles.checked(host.connection().run(EngineFiles.RESTORE));
         return new UserError(
-                host.name() + ": Docker Engine refuses the new settings: " + why.strip()
-                        + ". The old ones were put back and the engine was not touched. Change the engine's settings and run apply again");
+                host.name() + ": Docker Engine rejected the new settings: " + why.strip() + ". The previous settings were restored, and the engine was not restarted." + " Correct the engine's settings and run `skep apply` again");
     }
 
-    /** An engine that starts with another folder or driver has forgotten its containers and its place in a swarm. */
+    /**
+     * Fails if the change would lose containers or the swarm membership, which happens when an engine starts with a
+     * different data root or storage driver.
+     */
     public static void checkNothingIsLost(String host, EngineStatus status, EngineFiles before, EngineFiles after) {
         status.answers().ifPresent(running -> {
             boolean moves = differs(after, "data-root", running.root())
@@ -139,10 +150,7 @@ public record ConfigureEngine(Address address, Entries spec, Entries dropped, bo
                     || (before.daemon().has("data-root") && !after.daemon().has("data-root"));
             boolean member = !running.swarm().equals("inactive");
             if (moves && (member || running.containers() > 0)) {
-                throw new UserError(host + ": the engine keeps " + (member ? "its place in a swarm" : "containers")
-                        + " in " + running.root() + " (" + running.driver()
-                        + "); with another data_root or storage_driver it would start without. "
-                        + (member ? "Take the host out of the swarm first" : "Remove its containers first"));
+                throw new UserError(host + ": the engine stores " + (member ? "its swarm membership" : "containers") + " in " + running.root() + " (" + running.driver() + "). Changing data_root or storage_driver would lose that data. " + (member ? "Remove the host from the swarm first" : "Remove its containers first"));
             }
         });
     }

@@ -10,8 +10,8 @@ import io.skep.plans.failure.UserError;
  */
 public record EngineProblem(boolean fatal, String host, String what, String remedy) {
 
-    /** The problem as the failure of a step that has not changed anything yet. */
+    /** Returns the problem as the error of a step that has not changed anything yet. */
     UserError error() {
-        return new UserError(host + ": " + what + ". The engine was not touched. " + remedy);
+        return new UserError(host + ": " + what + ". The engine was not changed. " + remedy);
     }
 }

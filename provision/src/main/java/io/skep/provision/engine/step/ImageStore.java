@@ -10,11 +10,12 @@ import io.skep.provision.engine.spec.EngineVersion;
 import java.util.Optional;
 
 /**
- * Where an engine that is about to be replaced keeps its images and containers. One that was new with 29 or later has them in containerd's image store.
- * An older one looks there only where its settings say so: without, it starts with none of them, though nothing is deleted.
+ * Guards against a downgrade that would hide an engine's images and containers. An engine first installed with version
+ * 29 or later keeps them in containerd's image store. An older engine uses that store only if it is configured to.
+ * Otherwise it starts empty, although nothing is deleted.
  *
- * @param status of the engine before another one is installed; one that does not answer cannot tell
- * @param spec of the engine, resolved
+ * @param status the engine's status before the installation; an engine that does not respond cannot be checked
+ * @param spec the engine's resolved spec
  */
 record ImageStore(EngineHost host, EngineStatus status, Entries spec) {
 
@@ -22,7 +23,10 @@ record ImageStore(EngineHost host, EngineStatus status, Entries spec) {
     private static final String FEATURES = "features";
     private static final String FEATURE = "containerd-snapshotter";
 
-    /** Fails where the next version would start without what is there, and nobody wrote which store it is to have. */
+    /**
+     * Fails if the next version would start without the existing images and containers, unless a store was chosen
+     * explicitly.
+     */
     void checkKept(Optional<String> next) throws RemoteException, InterruptedException {
         Optional<EngineStatus.Running> full = status.answers()
                 .filter(running -> running.snapshots() && running.containers() + running.images() > 0)
@@ -32,10 +36,7 @@ record ImageStore(EngineHost host, EngineStatus status, Entries spec) {
             return;
         }
         EngineStatus.Running running = full.get();
-        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers()
-                + " containers and " + running.images() + " images in containerd's image store, and " + older.get()
-                + " would start without them. Write options = { features = { containerd-snapshotter = true } }"
-                + " to have it use that store, or = false to let it begin with its own");
+        throw new UserError(host.name() + ": Docker Engine " + running.version() + " keeps " + running.containers() + " containers and " + running.images() + " images in containerd's image store, and " + older.get() + " would start without them. Set options = { features = { containerd-snapshotter = true } }" + " to keep using that store, or set the feature to false to use the classic store");
     }
 
     private boolean chosen() throws RemoteException, InterruptedException {

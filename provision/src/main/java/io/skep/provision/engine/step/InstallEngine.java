@@ -28,17 +28,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings an engine of the wanted version to run on a host. Where there is none yet, its settings are written first, so that it never starts with
- * others. What counts is the version that runs, not the package's. Where the spec asks for it, an engine that does not work in another version is
- * taken back to the one before.
+ * Installs the desired engine version on a host and ensures that it runs. On a first installation the settings are
+ * written first, so that the engine never starts without them. The step verifies the running version, not the package
+ * version. If the spec requests it, a failed version change is rolled back.
  *
- * @param followedBy the part in a swarm, {@code node.x}, whose acts follow: where the engine is taken back they bring the node back and tell
- *     of it, so that this act does not fail itself; empty where there is none
- * @param former the version that ran before and that it can be taken back to, also once the packages of the other one are in; empty where none did
+ * @param followedBy the address of the swarm node whose steps follow, such as {@code node.x}, or empty if there is
+ *     none; after a rollback those steps reactivate the node and report the failure, so this step succeeds
+ * @param former the version to roll back to, even if the new packages are already installed, or empty if no engine ran
+ *     before
  */
 public record InstallEngine(Address address, Entries spec, String followedBy, String former) implements Step {
 
-    /** An engine that is part of nothing else, and the first one there. */
+    /** Creates a step with no swarm node after it and no version to roll back to. */
     public InstallEngine(Address address, Entries spec) {
         this(address, spec, "", "");
     }
@@ -69,7 +70,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
             checkOrigin(host, installer, before, wanted);
             if (!before.installed()) {
                 if (!Rootless.asked(wanted)) {
-                    // A run that did not get this far may have made the host ready for a user's engine.
+                    // An interrupted run may have prepared the host for a rootless engine.
                     Rootless.leave(host);
                 }
                 Optional<EngineTls> tls = EngineTls.of(wanted, host.connection());
@@ -95,9 +96,10 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
             HostFacts.changed(host.connection());
         }
         boolean back = !former.isEmpty() && EngineSpec.rollsBack(wanted);
-        // An engine that was there and did not run may lack the settings that come next.
+        // An existing engine that was not running may need the settings from the next step before it can start.
         if (!before.installed() || back || (before.works() && (!there || before.outdated()))) {
-            // One that an earlier run brought here may have lost its swarm by now: its node tells that it is in one.
+            // An engine installed by an earlier run may have dropped out of its swarm. Its node shows that it is a
+            // member.
             boolean member = PreviousEngine.member(before) || (there && !followedBy.isEmpty());
             PreviousEngine earlier = new PreviousEngine(host, former, member);
             try {
@@ -113,7 +115,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         return EngineOutputs.settled(host.outputs(wanted), world.outputs(address));
     }
 
-    /** Whether packages have to be installed for the engine to be the desired one. */
+    /** Returns whether packages must be installed to reach the desired engine. */
     public static boolean needed(EngineHost host, EngineStatus status, Entries wanted)
             throws RemoteException, InterruptedException {
         return !status.installed()
@@ -124,7 +126,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
                 || moves(host, wanted);
     }
 
-    /** Does the part of an upgrade that leaves the running engine alone, and fails if the upgrade would. */
+    /** Performs the part of an upgrade that does not affect the running engine, and fails if the upgrade would fail. */
     public static void stage(EngineHost host, EngineStatus status, Entries wanted)
             throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
@@ -148,11 +150,14 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         store.checkKept(fresh.next());
         Optional<String> failure = fresh.downloadFailure(host, "download-again");
         if (failure.isPresent()) {
-            throw new UserError(host.name() + ": the packages of Docker Engine cannot be downloaded: " + failure.get());
+            throw new UserError(host.name() + ": the Docker Engine packages cannot be downloaded: " + failure.get());
         }
     }
 
-    /** Settings that were written for an engine that did not come are of no use to anybody. Whatever comes of that, the failure is told. */
+    /**
+     * Removes the settings that were written for a first installation that failed. An error during this cleanup is
+     * added to the original failure as suppressed.
+     */
     private static void takeBack(EngineHost host, EngineStatus before, Exception failure) throws InterruptedException {
         try {
             if (!before.installed() && !host.status().installed()) {
@@ -163,7 +168,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         }
     }
 
-    /** Whether the engine that is there is to come from elsewhere, or to be another one from there. */
+    /** Returns whether the spec names a source and the installed engine is not the one that this source provides. */
     private static boolean moves(EngineHost host, Entries wanted) throws RemoteException, InterruptedException {
         Optional<EngineInstaller> installer =
                 EngineSource.of(wanted).isEmpty() ? Optional.empty() : EngineSources.find(host.facts(), wanted);
@@ -171,7 +176,10 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
                 && !host.connection().look(installer.get().current()).ok();
     }
 
-    /** An engine from elsewhere is replaced only where the spec names another source, and where that takes the place of its packages. */
+    /**
+     * Fails if the existing engine came from a different source, unless the spec names a source whose packages can
+     * replace it.
+     */
     private static void checkOrigin(EngineHost host, EngineInstaller installer, EngineStatus before, Entries wanted)
             throws RemoteException, InterruptedException {
         if (!before.installed() || host.connection().look(installer.came()).ok()) {
@@ -180,19 +188,14 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         Optional<EngineSource> origin = EngineSources.origin(host.connection(), host.facts(), wanted);
         if (EngineSource.of(wanted).isPresent()
                 && origin.filter(installer.replaces()::contains).isPresent()) {
-            host.world().say("taking the place of the engine's packages, which are another source's");
+            host.world().say("replacing the engine packages that came from another source");
             return;
         }
-        String there = host.name() + ": Docker Engine " + before.binary() + " is there, but not from "
-                + installer.source() + ", so skep cannot ";
+        String there = host.name() + ": the existing Docker Engine " + before.binary() + " was not installed from " + installer.source() + ", so skep cannot ";
         if (EngineSource.of(wanted).isPresent()) {
-            throw new UserError(there + "replace it. Write source = \"none\" to keep it, or remove it by hand");
+            throw new UserError(there + "replace it. Set source = \"none\" to keep it, or remove it manually");
         }
-        throw new UserError(there + "make it "
-                + Values.textOf(wanted, EngineSpec.VERSION).orElse("another one") + ". Write "
-                + origin.map(source -> "source = \"" + source.word() + "\"")
-                        .orElse("version = \"" + before.binary() + "\"")
-                + ", or change it by hand");
+        throw new UserError(there + "change it to " + Values.textOf(wanted, EngineSpec.VERSION).orElse("another version") + ". Set " + origin.map(source -> "source = \"" + source.word() + "\"").orElse("version = \"" + before.binary() + "\"") + ", or change the engine manually");
     }
 
     private static void install(ImageStore store, EngineInstaller installer, HostFacts facts, Optional<String> version)
@@ -211,7 +214,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
                 }
             }
         }
-        // The lists may be younger than a day and older than what the archive holds by now.
+        // The package index can be less than a day old and still be out of date.
         AvailableEngine fresh = AvailableEngine.of(host, installer, facts, version, true);
         fresh.check(host.name());
         store.checkKept(fresh.next());
@@ -222,7 +225,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         }
     }
 
-    /** Checks that it runs, and that it is the one that was installed. */
+    /** Restarts the engine if necessary, and verifies that the installed version is running. */
     private static void settle(EngineHost host, Entries wanted, Optional<String> version, boolean fresh)
             throws RemoteException, InterruptedException {
         EngineStatus status = host.status();
@@ -230,19 +233,18 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
         Optional<String> wrong =
                 status.works() && !status.outdated() ? host.unhealthy(status, asked) : host.restarted(asked);
         if (wrong.isPresent() && EngineSpec.listen(asked).isPresent()) {
-            // Its packages may have opened its socket before they heard of where else it is to listen.
+            // The packages may have opened the socket before systemd read the TLS listen address.
             wrong = host.restarted(asked, true);
         }
         if (wrong.isPresent()) {
             throw fresh
                     ? host.undone(wrong.get(), false, false)
-                    : new UserError(host.name() + ": Docker Engine does not run: " + wrong.get());
+                    : new UserError(host.name() + ": Docker Engine is not running correctly: " + wrong.get());
         }
         String running =
                 host.status().answers().map(EngineStatus.Running::version).orElse("");
         if (version.filter(wished -> !EngineVersion.fits(wished, running)).isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running
-                    + " still runs");
+            throw new UserError(host.name() + ": Docker Engine " + version.get() + " was installed, but " + running + " is still running");
         }
         if (fresh) {
             EngineFiles.checked(host.connection().run(EngineFiles.FORGET));
@@ -260,7 +262,7 @@ public record InstallEngine(Address address, Entries spec, String followedBy, St
 
     static String complaints(String printed) {
         List<String> all = printed.lines().distinct().toList();
-        // What apt says in the end tells why; what it says on the way only tells of what.
+        // apt's final errors give the cause. Its earlier lines only name what failed.
         for (String beginning : List.of("E:", "dpkg: error", "Err:")) {
             List<String> complaints = all.stream()
                     .filter(line -> line.startsWith(beginning))

@@ -10,7 +10,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A change of an engine's files, and what can be concluded about it before it is made. Pure.
+ * A change to an engine's files, with the problems that can be predicted before it is applied. Has no side effects.
  *
  * @param host the host's name
  */
@@ -18,7 +18,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
 
     private static final String LIVE_RESTORE = "live-restore";
 
-    /** Whether a reload is enough for the running engine. */
+    /** Returns whether the running engine can apply the change with a reload instead of a restart. */
     public boolean reloads() {
         Set<String> keys = DaemonSettings.changed(before.daemon(), after.daemon());
         keys.removeIf(this::alreadyInEffect);
@@ -29,7 +29,10 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                 && DaemonSettings.reloadable(keys);
     }
 
-    /** A plan shows no difference for these, so they must not cause a restart. */
+    /**
+     * Returns whether the key's new value is already in effect. A plan shows no difference for such a key, so it must
+     * not cause a restart.
+     */
     private boolean alreadyInEffect(String key) {
         JsonNode value = after.daemon().path(key);
         return switch (key) {
@@ -45,7 +48,10 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
         };
     }
 
-    /** dockerd neither starts nor reloads when a flag and the file set the same thing, even to the same value. */
+    /**
+     * Returns a problem for each flag that duplicates a key of the file. dockerd then neither starts nor reloads, even
+     * if both have the same value.
+     */
     public List<EngineProblem> flagConflicts() {
         return setup.flags(after).stream()
                 .filter(flag -> after.daemon().has(flag.key()))
@@ -54,12 +60,12 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                         host,
                         "dockerd is started with the flag " + flag.name() + " (" + flag.file()
                                 + "), which conflicts with \"" + flag.key() + "\" in " + EngineFiles.DAEMON,
-                        "Remove the flag and restart the engine, or remove the setting, then run skep apply"))
+                        "Remove the flag and restart the engine, or remove the setting, then run `skep apply`"))
                 .distinct()
                 .toList();
     }
 
-    /** The problem that {@code live-restore} is for an engine in a swarm. */
+    /** Returns a problem if {@code live-restore} is enabled, which is incompatible with swarm mode. */
     public Optional<EngineProblem> liveRestore() {
         String what = ", and an engine with live-restore cannot start in or join a swarm";
         if (after.daemon().path(LIVE_RESTORE).asBoolean(false)) {
@@ -67,7 +73,7 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                     true,
                     host,
                     EngineFiles.DAEMON + " enables live-restore" + what,
-                    "Set options = { live-restore = false } in the engine block, then run skep apply"));
+                    "Set options = { live-restore = false } in the engine block, then run `skep apply`"));
         }
         return setup.flags(after).stream()
                 .filter(flag -> status.installed()
@@ -78,10 +84,13 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                         true,
                         host,
                         "dockerd is started with the flag --live-restore (" + flag.file() + ")" + what,
-                        "Remove the flag and restart the engine, then run skep apply"));
+                        "Remove the flag and restart the engine, then run `skep apply`"));
     }
 
-    /** The problem that a masked unit is for a start or restart. A masked socket matters only if dockerd takes its sockets from systemd. */
+    /**
+     * Returns a problem if a masked unit prevents a start or restart. A masked socket matters only if dockerd uses
+     * socket activation.
+     */
     public Optional<EngineProblem> masked() {
         List<String> units = setup.masked();
         boolean blocks = units.contains("docker.service")
@@ -94,6 +103,6 @@ public record SettingsChange(String host, EngineStatus status, HostSetup setup, 
                         true,
                         host,
                         "systemd cannot start Docker Engine, because these units are masked: " + names,
-                        "Run `sudo systemctl unmask " + names + "` on the host, then run skep apply"));
+                        "Run `sudo systemctl unmask " + names + "` on the host, then run `skep apply`"));
     }
 }

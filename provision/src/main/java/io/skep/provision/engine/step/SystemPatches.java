@@ -8,15 +8,15 @@ import io.skep.provision.engine.installer.registry.Installers;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
-/** The commands that bring a system's packages up to date, but for those that are held, as the engine's are. Pure. */
+/** Provides the commands that upgrade a system's packages. Held packages, such as the engine's, are not upgraded. */
 public final class SystemPatches {
-    /** Holds the {@code patch_level} that the host has reached. */
+    /** The file that holds the {@code patch_level} last applied to the host. */
     static final String LEVEL = "/var/lib/skep/patch-level";
 
-    /** Lies in memory, so that it is gone once the system has started anew. */
+    /** A marker file on a memory file system, which disappears when the host reboots. */
     static final String REBOOTING = "/run/skep-rebooting";
 
-    /** Succeeds where packages ask for a new start, or a kernel came after the last one. */
+    /** Succeeds if a package requests a reboot or a kernel was installed after the last boot. */
     public static final Command OUTDATED = Command.reading("sh", "-c", """
             if [ -e /run/reboot-required ] || [ -e /run/reboot-needed ]; then exit 0; fi
             started=$(sed -n 's/^btime //p' /proc/stat)
@@ -26,7 +26,7 @@ public final class SystemPatches {
             exit 1
             """);
 
-    /** Answers first, and goes down a moment later. */
+    /** Returns immediately and reboots the host a moment later. */
     public static final Command REBOOT = Command.changing("sh", "-c", """
             touch %s || exit 1
             if [ -d /run/systemd/system ]; then exec systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1 systemctl start reboot.target --job-mode=replace-irreversibly --no-block; fi
@@ -35,12 +35,15 @@ public final class SystemPatches {
 
     private SystemPatches() {}
 
-    /** Long: installs what is newer; empty on a system that does not do so by packages that can be held. */
+    /**
+     * Returns the long-running command that upgrades the packages, or empty if the system has no package manager that
+     * supports holds.
+     */
     static Optional<Command> upgrade(HostFacts facts) {
         return Installers.find(facts).flatMap(installer -> installer.patch(facts));
     }
 
-    /** The level that a host has reached; empty where skep never patched it. */
+    /** Returns the patch level last applied to a host, or an empty string if skep never patched it. */
     public static String level(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         return EngineFiles.text(host, LEVEL);
     }

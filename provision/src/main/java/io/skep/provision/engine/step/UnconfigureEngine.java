@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Takes skep's settings back from an engine on a host that stays. Those that say where its containers, images and volumes are stay: without them it
- * would start empty. The packages stay too, and may be upgraded by others again.
+ * Removes skep's settings from an engine on a host that is not destroyed. Storage settings are kept, because the engine
+ * would otherwise start without its containers, images and volumes. The packages stay installed, and their holds are
+ * released.
  */
 public record UnconfigureEngine(Address address, Entries spec) implements Step {
 
@@ -33,7 +34,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
 
     @Override
     public String title() {
-        return "Take skep's settings from Docker Engine on " + address.label();
+        return "Remove skep's settings from Docker Engine on " + address.label();
     }
 
     @Override
@@ -43,7 +44,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
         EngineFiles before = host.files();
         TreeMap<String, Value> dropped = new TreeMap<>(spec.entries());
         dropped.keySet().removeAll(STORAGE);
-        // Among the features is which of two stores has the images.
+        // Keep the features, because one of them selects the image store.
         dropped.put("options", Values.entriesOf(spec, "options").with("features", Value.NOTHING));
         EngineFiles after = host.wanted(before, Entries.NONE, new Entries(dropped), false);
         if (!after.equals(before)) {
@@ -60,7 +61,7 @@ public record UnconfigureEngine(Address address, Entries spec) implements Step {
             if (!after.equals(before)) {
                 host.restarted(Entries.NONE, after.tls().listensElsewhere(before.tls()))
                         .ifPresent(wrong ->
-                                world.say("warning: the engine does not run without skep's settings: " + wrong));
+                                world.say("warning: the engine is not running correctly without skep's settings: " + wrong));
             }
         }
         return Entries.NONE;

@@ -15,7 +15,10 @@ import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 
-/** Takes an engine's programs from a host that stays, with the repository they came from. Images, containers and volumes are left where they lie. */
+/**
+ * Uninstalls an engine and its package repository from a host that is not destroyed. Images, containers and volumes are
+ * left on disk.
+ */
 public record UninstallEngine(Address address, Entries spec) implements Step {
     @Override
     public Address target() {
@@ -36,8 +39,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
                 || removal.isEmpty()
                 || (host.status().installed()
                         && !host.connection().look(installer.get().came()).ok())) {
-            world.say("warning: the engine of " + host.name()
-                    + " stays: it is not from packages or an archive that its block names");
+            world.say("warning: the engine on " + host.name() + " was not uninstalled, because it did not come from the packages or archive that its block names");
             return Entries.NONE;
         }
         host.connection().run(host.service().stop());
@@ -50,10 +52,7 @@ public record UninstallEngine(Address address, Entries spec) implements Step {
                     host.name() + ": Docker Engine could not be uninstalled: " + InstallEngine.complaints(done.out()),
                     false);
         }
-        world.say("note: images and volumes are left in "
-                + Values.textOf(spec, "data_root")
-                        .or(() -> user.map(name -> "~" + name + "/.local/share/docker"))
-                        .orElse("/var/lib/docker"));
+        world.say("note: images and volumes remain in " + Values.textOf(spec, "data_root").or(() -> user.map(name -> "~" + name + "/.local/share/docker")).orElse("/var/lib/docker"));
         return Entries.NONE;
     }
 }

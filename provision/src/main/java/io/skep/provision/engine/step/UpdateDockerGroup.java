@@ -10,10 +10,10 @@ import io.skep.provision.engine.daemon.EngineHost;
 import java.util.SortedSet;
 
 /**
- * Has those who are asked for use docker on a host without being root, and those no more who were.
+ * Adds the configured users to the host's {@code docker} group, and removes those who are no longer configured.
  *
- * @param spec the users of the engine's spec, and nothing else of it
- * @param before the same of what was seen
+ * @param spec only the {@code users} attribute of the engine's spec
+ * @param before only the {@code users} attribute of the observed state
  */
 public record UpdateDockerGroup(Address address, Entries spec, Entries before) implements Step {
 
@@ -24,7 +24,7 @@ public record UpdateDockerGroup(Address address, Entries spec, Entries before) i
 
     @Override
     public String title() {
-        return "Set who may use docker on " + address.label();
+        return "Update the docker group on " + address.label();
     }
 
     @Override

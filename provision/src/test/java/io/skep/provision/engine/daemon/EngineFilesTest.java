@@ -10,20 +10,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeping and putting back, as a shell does it, in a folder in place of the host's root. */
+/** Tests the backup and restore scripts in a real shell, with a temporary directory as the host's root. */
 class EngineFilesTest {
 
     @TempDir
     Path root;
 
     @BeforeEach
-    void a_host() throws IOException {
+    void createHostDirectories() throws IOException {
         Files.createDirectories(root.resolve("etc/docker"));
         Files.createDirectories(root.resolve("etc/systemd/system/docker.service.d"));
     }
 
     @Test
-    void what_was_kept_is_put_back_and_what_was_not_there_is_gone_again() throws Exception {
+    void restore_brings_back_old_files_and_removes_new_ones() throws Exception {
         Path daemon = root.resolve("etc/docker/daemon.json");
         Path dropIn = root.resolve("etc/systemd/system/docker.service.d/skep.conf");
         Path machine = root.resolve("etc/systemd/system/docker.service.d/10-machine.conf");
@@ -56,7 +56,7 @@ class EngineFilesTest {
     }
 
     @Test
-    void what_a_broken_off_change_kept_is_not_kept_over() throws Exception {
+    void does_not_overwrite_the_backup_of_an_interrupted_change() throws Exception {
         Path daemon = root.resolve("etc/docker/daemon.json");
         Files.writeString(daemon, "good");
         run(EngineFiles.KEEP.line());
@@ -70,7 +70,7 @@ class EngineFilesTest {
     }
 
     @Test
-    void of_the_journal_the_reasons_are_told() {
+    void extracts_failure_reasons_from_the_journal() {
         assertThat(EngineService.reasons("""
                         Starting Docker Application Container Engine...
                         time="2026-01-01T00:00:00Z" level=info msg="Starting up"
@@ -82,7 +82,7 @@ class EngineFilesTest {
     }
 
     @Test
-    void a_restart_lifts_the_limit_on_starts_first() {
+    void restart_resets_the_start_limit_first() {
         assertThat(EngineService.RESTART.line().lines())
                 .containsSubsequence(
                         "systemctl reset-failed docker.service docker.socket containerd.service 2> /dev/null",
@@ -92,7 +92,7 @@ class EngineFilesTest {
     }
 
     @Test
-    void a_socket_is_opened_anew_and_the_engine_with_it_in_one_command() {
+    void reopens_the_socket_and_restarts_the_engine_in_one_command() {
         assertThat(EngineService.REOPEN.line().lines())
                 .containsSubsequence(
                         "timeout 180 systemctl stop docker.service docker.socket || exit 1",

@@ -19,7 +19,7 @@ class EngineStatusReaderTest {
             """;
 
     @Test
-    void a_running_engine_tells_all_of_itself() {
+    void parses_the_status_of_a_running_engine() {
         EngineStatus status = EngineStatusReader.parse(RUNNING);
 
         assertThat(status)
@@ -44,12 +44,12 @@ class EngineStatusReaderTest {
     }
 
     @Test
-    void nothing_printed_is_nothing_installed() {
+    void empty_output_means_not_installed() {
         assertThat(EngineStatusReader.parse("")).isEqualTo(new EngineStatus(false, "", false, false, Optional.empty()));
     }
 
     @Test
-    void one_that_does_not_answer_is_installed_all_the_same() {
+    void unresponsive_engine_still_counts_as_installed() {
         EngineStatus status = EngineStatusReader.parse("installed Docker version 28.5.2, build x\nversion null\ninfo \n");
 
         assertThat(status.installed()).isTrue();
@@ -59,12 +59,12 @@ class EngineStatusReaderTest {
     }
 
     @Test
-    void one_without_a_working_runc_does_not_work() {
+    void engine_without_runc_is_not_operational() {
         assertThat(EngineStatusReader.parse(RUNNING.replace("runc", "crun")).works()).isFalse();
     }
 
     @Test
-    void an_engine_that_is_not_running_is_not_asked_for_that_would_start_it() {
+    void does_not_query_a_stopped_engine_because_that_would_start_it() {
         assertThat(EngineStatusReader.COMMAND.changes()).isFalse();
         assertThat(EngineStatusReader.COMMAND.line().lines())
                 .containsSubsequence(
@@ -86,7 +86,7 @@ class EngineStatusReaderTest {
         "20.10.24, 20.10, true",
         "20.10, '', false",
     })
-    void a_version_fits_by_its_beginning(String wanted, String version, boolean fits) {
+    void matches_a_version_by_prefix(String wanted, String version, boolean fits) {
         assertThat(EngineVersion.fits(wanted, version)).isEqualTo(fits);
     }
 }

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An engine with a certificate: what is written, what is seen of it, and what becomes of a change that fails. */
+/**
+ * Tests an engine with TLS: the files that are written, what a refresh observes, and the rollback of a failed change.
+ */
 class EngineTlsTest {
 
     private static final Address ENGINE = Address.of("engine", "alpha");
@@ -44,14 +46,14 @@ class EngineTlsTest {
     private FakeHostContext world = new FakeHostContext(Path.of(""));
 
     @BeforeEach
-    void an_authority() throws Exception {
+    void createCertificateAuthority() throws Exception {
         world = new FakeHostContext(folder).host("alpha", engine.host);
         new CreateAuthority(CertificateAuthority.ADDRESS, AUTHORITY).run(world);
         engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\naddress fd00::5\nlistens\nhanded\n");
     }
 
     @Test
-    void the_files_are_where_docker_machine_had_them_and_the_key_is_for_root_alone() throws Exception {
+    void writes_files_to_docker_machine_paths_with_a_root_only_key() throws Exception {
         configure(SPEC);
 
         assertThat(engine.host.changes())
@@ -89,7 +91,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void what_is_in_order_is_left_alone() throws Exception {
+    void leaves_a_valid_setup_unchanged() throws Exception {
         configure(SPEC);
         int changes = engine.host.changes().size();
 
@@ -101,7 +103,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void a_certificate_that_ends_or_lacks_a_name_or_is_of_another_authority_is_seen_and_mended() throws Exception {
+    void detects_and_renews_a_certificate_that_expires_misses_a_name_or_has_another_ca() throws Exception {
         configure(SPEC);
         Entries more = spec(Map.of("listen", Values.text("10.0.0.5"), "sans", Values.texts(List.of("docker.example"))));
         assertThat(standing(more)).isEqualTo("without docker.example");
@@ -126,7 +128,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void while_a_former_authority_is_trusted_too_the_certificate_stays_and_only_the_trust_grows() throws Exception {
+    void keeps_the_certificate_and_updates_only_the_ca_bundle_during_an_overlap() throws Exception {
         configure(SPEC);
         String before = engine.host.file(TlsFiles.CERTIFICATE).orElseThrow();
         int changes = engine.host.changes().size();
@@ -151,7 +153,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void what_others_changed_by_hand_is_seen() throws Exception {
+    void detects_manual_changes() throws Exception {
         configure(SPEC);
         engine.host.file(EngineFiles.DAEMON, "{\"tlsverify\": false}");
         assertThat(standing(SPEC)).isEqualTo("not asked of clients");
@@ -162,7 +164,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void a_change_that_was_broken_off_gets_another_key_for_the_one_that_is_there_may_be_of_another_certificate()
+    void issues_a_new_key_after_an_interrupted_change()
             throws Exception {
         configure(SPEC);
         String before = engine.host.file(TlsFiles.CERTIFICATE).orElseThrow();
@@ -175,7 +177,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void a_port_that_cannot_be_opened_puts_everything_back() {
+    void rolls_back_if_the_port_cannot_be_opened() {
         engine.host.answers(EngineService.REOPEN, 1, "Failed to listen on sockets: Address already in use");
 
         assertThatThrownBy(() -> configure(SPEC))
@@ -183,30 +185,30 @@ class EngineTlsTest {
                 .hasMessageContainingAll(
                         "alpha: Docker Engine does not work with the new settings",
                         "Address already in use",
-                        "The old ones were put back");
+                        "The previous settings were restored");
         assertThat(engine.host.changes()).contains(EngineFiles.RESTORE.line());
     }
 
     @Test
-    void an_address_of_another_host_is_refused_before_anything_is_touched() {
+    void rejects_an_address_of_another_host_before_changing_anything() {
         assertThatThrownBy(() -> configure(spec(Map.of("listen", Values.text("10.0.0.6")))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("alpha", "10.0.0.6", "the host has 10.0.0.5, fd00::5");
+                .hasMessageContainingAll("alpha", "10.0.0.6", "the host's addresses are 10.0.0.5, fd00::5");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void an_engine_whose_unit_opens_its_own_sockets_is_refused() {
+    void rejects_a_unit_without_socket_activation() {
         engine.host.answers(HostNetwork.reading(2376), 0, "address 10.0.0.5\n");
 
         assertThatThrownBy(() -> configure(SPEC))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("does not take its sockets from systemd");
+                .hasMessageContaining("does not use systemd socket activation");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void what_docker_machine_made_of_the_unit_is_seen_and_taken_away_and_the_socket_is_opened_anew() throws Exception {
+    void removes_the_docker_machine_drop_in_and_reopens_the_socket() throws Exception {
         configure(SPEC);
         engine.host.file(TlsFiles.MACHINE, "[Service]\nExecStart=\nExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n");
         assertThat(tls(SPEC).get("listen")).isEqualTo(Value.NOTHING);
@@ -225,7 +227,7 @@ class EngineTlsTest {
     }
 
     @Test
-    void without_the_block_all_of_it_is_taken_back_and_what_was_never_ours_stays() throws Exception {
+    void removing_the_tls_block_deletes_managed_files_and_keeps_unmanaged_ones() throws Exception {
         configure(SPEC);
         new ConfigureEngine(ENGINE, Entries.NONE, SPEC).run(world);
 
@@ -244,7 +246,7 @@ class EngineTlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--data-root=/opt/docker", "--graph=/opt/docker", "--g /opt/docker"})
-    void where_docker_machines_unit_had_the_data_is_not_forgotten_with_it(String root) throws Exception {
+    void preserves_the_storage_flags_of_the_docker_machine_drop_in(String root) throws Exception {
         engine.host.file(
                 TlsFiles.MACHINE, "[Service]\nExecStart=/usr/bin/dockerd --storage-driver overlay2 " + root + " \n");
 
@@ -261,7 +263,7 @@ class EngineTlsTest {
     }
 
     private String standing(Entries spec) throws Exception {
-        return Values.textOf(tls(spec), "certificate").orElse("nothing seen");
+        return Values.textOf(tls(spec), "certificate").orElse("not observed");
     }
 
     private Entries tls(Entries spec) throws Exception {

@@ -20,7 +20,7 @@ class HardeningTest {
     private static final Entries ASKED = Entries.NONE.with("hardening", Values.text("cis"));
 
     @Test
-    void its_settings_are_options_of_the_spec_and_those_that_are_written_count() {
+    void adds_its_settings_as_options_and_explicit_options_take_precedence() {
         Entries written = Entries.of(Map.of("icc", Values.bool(true), "mtu", Values.number(1400)));
 
         assertThat(Specs.of(ASKED.with("options", written)))
@@ -36,9 +36,9 @@ class HardeningTest {
                                 "userland-proxy", Values.bool(false))))));
     }
 
-    /** The engine refuses icc = false without them: "ICC=false uses iptables to function". */
+    /** The engine rejects {@code icc = false} without iptables: "ICC=false uses iptables to function". */
     @Test
-    void an_engine_without_rules_of_the_firewall_is_not_asked_for_what_needs_them() {
+    void omits_settings_that_need_iptables_if_iptables_is_disabled() {
         for (String key : List.of("iptables", "ip6tables")) {
             Entries written = Entries.of(Map.of(key, Values.bool(false)));
 
@@ -54,7 +54,7 @@ class HardeningTest {
     }
 
     @Test
-    void options_that_are_secret_as_a_whole_are_neither_shown_nor_lost() {
+    void neither_reveals_nor_drops_options_that_are_secret_as_a_whole() {
         Value.Source source = new Value.Source("var.options", Entries.NONE);
         Value secret = new Value.Secret(Entries.of(Map.of("mtu", Values.number(1400))), source);
         Value later = new Value.Later(source, new TreeSet<>());
@@ -69,18 +69,18 @@ class HardeningTest {
     }
 
     @Test
-    void an_engine_profile_may_ask_for_it() {
+    void can_be_enabled_in_a_profile() {
         assertThat(Specs.of(Entries.NONE.with("profile", ASKED)).get("options")).isEqualTo(Hardening.SETTINGS);
     }
 
     @Test
-    void nothing_is_in_it_that_a_swarm_or_an_engine_without_more_could_not_go_on_with() {
+    void excludes_settings_that_break_a_swarm_or_need_further_setup() {
         assertThat(Hardening.SETTINGS.entries().keySet())
                 .doesNotContain("live-restore", "userns-remap", "authorization-plugins", "default-ulimits");
     }
 
     @Test
-    void what_is_written_is_seen_again_and_taken_back_when_it_is_asked_for_no_more() {
+    void observes_its_settings_and_removes_them_when_disabled() {
         Entries spec = Specs.of(ASKED);
         var file = DaemonSettings.merged(JsonValues.empty(), spec, Entries.NONE);
 
@@ -93,7 +93,7 @@ class HardeningTest {
     }
 
     @Test
-    void what_a_spec_asks_of_the_file_has_the_names_there() {
+    void lists_requested_settings_under_their_daemon_json_keys() {
         Entries spec = Specs.of(
                 ASKED.with("log_driver", Values.text("syslog")).with("storage_opts", Values.texts(List.of("size=1G"))));
 

@@ -15,7 +15,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where an engine may listen, and whether its service takes the socket: the latter as a real shell reads it of a played systemd. */
+/**
+ * Tests listen addresses and the detection of socket activation. The detection runs in a real shell against a stub
+ * {@code systemctl}.
+ */
 class HostNetworkTest {
     private static final String PACKAGED = "ExecStart=/usr/sbin/dockerd -H fd:// $DOCKER_OPTS\n";
     private static final String MACHINES = "ExecStart=/usr/bin/dockerd -H tcp://0.0.0.0:2376\n";
@@ -24,20 +27,20 @@ class HostNetworkTest {
     private Path folder;
 
     @Test
-    void a_packaged_unit_takes_its_socket_and_one_that_somebody_changed_does_not() throws Exception {
+    void detects_socket_activation_in_a_packaged_unit_but_not_in_an_overridden_one() throws Exception {
         assertThat(handed(PACKAGED, PACKAGED)).isTrue();
         assertThat(handed(PACKAGED, MACHINES)).isFalse();
     }
 
     @Test
-    void one_that_docker_machine_changed_will_once_that_is_taken_away() throws Exception {
+    void ignores_the_docker_machine_drop_in_when_detecting_socket_activation() throws Exception {
         Files.writeString(folder.resolve("10-machine.conf"), "[Service]\nExecStart=\n" + MACHINES);
         assertThat(handed(PACKAGED, MACHINES)).isTrue();
-        assertThat(handed(MACHINES, MACHINES)).as("a unit that never did").isFalse();
+        assertThat(handed(MACHINES, MACHINES)).as("a unit that never used socket activation").isFalse();
     }
 
     @Test
-    void addresses_to_listen_on_are_read_in_every_way_they_are_written() {
+    void parses_and_validates_listen_addresses() {
         assertThat(ListenAddress.of("0.0.0.0").map(ListenAddress::text)).hasValue("0.0.0.0:2376");
         assertThat(ListenAddress.of("10.0.0.5:2377").map(ListenAddress::text)).hasValue("10.0.0.5:2377");
         assertThat(ListenAddress.of("::1").map(ListenAddress::text)).hasValue("[0:0:0:0:0:0:0:1]:2376");
@@ -48,7 +51,7 @@ class HostNetworkTest {
         assertThat(EngineSpecReader.problems(Entries.of(Map.of("tls", Entries.NONE))))
                 .singleElement()
                 .asString()
-                .contains("does not say where the engine is to listen");
+                .contains("tls.listen is required");
         assertThat(EngineSpecReader.problems(Entries.of(Map.of(
                         "tls",
                         Entries.of(Map.of("listen", Values.text("eth0"), "sans", Values.texts(List.of("a b")))),
@@ -58,14 +61,17 @@ class HostNetworkTest {
     }
 
     @Test
-    void the_network_is_read_without_those_of_containers() {
+    void parses_addresses_and_checks_the_port_without_changing_the_host() {
         assertThat(HostNetwork.parse("address 10.0.0.5\naddress 10.0.0.5\nlistens\n"))
                 .isEqualTo(new HostNetwork(List.of("10.0.0.5"), true, false));
         assertThat(HostNetwork.reading(2376).line()).contains("[0-9A-F]+:0948 [0-9A-F]+:0000 0A ");
         assertThat(HostNetwork.reading(2376).changes()).isFalse();
     }
 
-    /** Whether it does where the unit's file says one thing, and systemd has made another of all files. */
+    /**
+     * Returns whether socket activation is detected, given the {@code ExecStart} of the unit file and the effective one
+     * after all drop-ins.
+     */
     private boolean handed(String written, String used) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("docker.service"), "[Service]\n" + written);
         Files.writeString(folder.resolve("used"), used);

@@ -26,7 +26,7 @@ class LogLimitTest {
     private final PlayedEngine engine = new PlayedEngine();
 
     @Test
-    void logs_of_a_new_engine_get_one_and_the_next_plan_is_empty() throws Exception {
+    void new_engine_gets_the_limit_and_the_next_plan_is_empty() throws Exception {
         apply(engine, PLAIN);
 
         Entries limit = Values.textEntries(Map.of("max-size", "10m", "max-file", "3"));
@@ -41,7 +41,7 @@ class LogLimitTest {
     }
 
     @Test
-    void another_driver_takes_its_place() throws Exception {
+    void changing_the_log_driver_removes_the_limit() throws Exception {
         apply(engine, PLAIN);
 
         apply(engine, PLAIN.with("log_driver", Values.text("syslog")));
@@ -50,7 +50,7 @@ class LogLimitTest {
     }
 
     @Test
-    void what_somebody_wrote_on_the_host_counts() throws Exception {
+    void existing_log_settings_on_the_host_take_precedence() throws Exception {
         engine.host.file(EngineFiles.DAEMON, "{\"log-driver\": \"journald\"}");
 
         apply(engine, PLAIN);
@@ -59,14 +59,14 @@ class LogLimitTest {
     }
 
     @Test
-    void what_the_topology_says_counts_though_it_is_nothing() throws Exception {
+    void empty_log_opts_in_the_topology_take_precedence() throws Exception {
         apply(engine, Specs.of(Entries.NONE.with("log_opts", Entries.NONE)));
 
         assertThat(settings()).isEqualTo(Entries.NONE.with("log-opts", Entries.NONE));
     }
 
     @Test
-    void an_engine_that_was_there_is_not_changed() throws Exception {
+    void does_not_change_an_existing_engine() throws Exception {
         PlayedEngine adopted = PlayedEngine.runs("20.10.24+dfsg1");
 
         apply(adopted, PLAIN);

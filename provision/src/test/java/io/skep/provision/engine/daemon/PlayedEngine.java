@@ -7,7 +7,10 @@ import io.skep.provision.fake.FakeHost;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A host in memory with an engine that a test may install, start, break and upgrade. Answers as engine 20.10 does. */
+/**
+ * An in-memory host with a fake engine that a test can install, start, break and upgrade. It responds like Docker
+ * Engine 20.10.
+ */
 public final class PlayedEngine {
 
     private static final String FACTS = """
@@ -53,7 +56,7 @@ public final class PlayedEngine {
         }
     }
 
-    /** An engine that runs. */
+    /** Creates a running engine of the given version. */
     public static PlayedEngine runs(String version) {
         PlayedEngine engine = new PlayedEngine();
         engine.binary.set(version);
@@ -72,7 +75,7 @@ public final class PlayedEngine {
         return this;
     }
 
-    /** It has images in containerd's store. */
+    /** Gives the engine a number of images in containerd's image store. */
     public PlayedEngine keepsInContainerd(int number) {
         store = "[\"driver-type\",\"io.containerd.snapshotter.v1\"]";
         images = number;
@@ -89,13 +92,13 @@ public final class PlayedEngine {
         return this;
     }
 
-    /** The program that is there runs from now on. */
+    /** Simulates a restart, after which the installed binary is the running version. */
     public PlayedEngine restarted() {
         running.set(binary.get());
         return this;
     }
 
-    /** What a restart comes to where one version alone starts. */
+    /** Simulates a restart that succeeds only if the given version is installed, and returns its result. */
     public CommandResult startsOnly(String version) {
         running.set(binary.get().equals(version) ? version : "");
         return running.get().isEmpty() ? new CommandResult(1, "", "Job for docker.service failed") : new CommandResult(0, "", "");
@@ -111,13 +114,13 @@ public final class PlayedEngine {
         return this;
     }
 
-    /** Its packages are there, but an installation was broken off or still goes on. */
+    /** Marks the package installation as interrupted or still in progress. */
     public PlayedEngine unfinished() {
         unfinished = true;
         return this;
     }
 
-    /** The program is of this version, whatever runs. */
+    /** Sets the version of the installed binary without changing the running version. */
     public PlayedEngine binary(String version) {
         binary.set(version);
         return this;
@@ -127,7 +130,7 @@ public final class PlayedEngine {
         return running.get();
     }
 
-    /** From now on it does not start, and its journal says why. */
+    /** Makes every later restart fail, with the given text in the journal. */
     public PlayedEngine failsToStart(String why) {
         journal = why;
         host.answers(EngineService.RESTART.line(), () -> {

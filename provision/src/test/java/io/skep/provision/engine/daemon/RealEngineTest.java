@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of one engine on one real host, told in order: made, changed, spoilt, mended, let go. */
+/**
+ * Tests the life cycle of one engine on a real host: create, update, break, repair and unconfigure. The tests run in
+ * order.
+ */
 @Tag("slow")
 @Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -85,7 +88,7 @@ class RealEngineTest {
 
     @Test
     @Order(1)
-    void an_engine_is_installed_with_its_settings_from_the_first_start() throws Exception {
+    void installs_an_engine_that_has_its_settings_from_the_first_start() throws Exception {
         Entries spec = spec(body());
         assertThat(look(spec)).isInstanceOf(Observed.Absent.class);
 
@@ -108,7 +111,7 @@ class RealEngineTest {
 
     @Test
     @Order(2)
-    void the_second_look_sees_what_was_asked_for() throws Exception {
+    void refresh_observes_the_configured_values() throws Exception {
         Observed.Present seen = present(recorded);
 
         assertThat(seen.values()).isEqualTo(recorded);
@@ -120,7 +123,7 @@ class RealEngineTest {
 
     @Test
     @Order(3)
-    void doing_everything_again_changes_nothing() throws Exception {
+    void repeating_all_steps_changes_nothing() throws Exception {
         String before = host.inside("cat /etc/docker/daemon.json; pidof dockerd");
 
         run(TYPE.steps(new Change.Create(ENGINE, recorded, true), new NothingElse()));
@@ -130,7 +133,7 @@ class RealEngineTest {
 
     @Test
     @Order(4)
-    void labels_are_taken_over_without_a_restart_and_those_of_others_stay() throws Exception {
+    void reloads_labels_without_a_restart_and_keeps_unmanaged_ones() throws Exception {
         host.inside(
                 "sed -i 's/\"labels\" *: *\\[/&\"foreign=yes\",/' /etc/docker/daemon.json && systemctl reload docker");
         String process = host.inside("pidof dockerd");
@@ -145,7 +148,7 @@ class RealEngineTest {
 
     @Test
     @Order(5)
-    void a_setting_that_the_engine_refuses_is_taken_back() throws Exception {
+    void rolls_back_a_setting_that_the_engine_rejects() throws Exception {
         String file = host.inside("cat /etc/docker/daemon.json");
         Entries bad = spec(body().with("options", Entries.NONE.with("no-such-option", Values.bool(true))));
 
@@ -154,8 +157,8 @@ class RealEngineTest {
                 .hasMessageContainingAll(
                         "real: Docker Engine does not work",
                         "no-such-option",
-                        "old ones were put back",
-                        "runs with them");
+                        "previous settings were restored",
+                        "is running with them");
 
         assertThat(host.inside("cat /etc/docker/daemon.json")).isEqualTo(file);
         assertThat(host.inside("systemctl is-active docker")).isEqualTo("active");
@@ -164,7 +167,7 @@ class RealEngineTest {
 
     @Test
     @Order(6)
-    void a_stopped_engine_is_seen_and_started_again() throws Exception {
+    void detects_and_starts_a_stopped_engine() throws Exception {
         host.inside("systemctl stop docker.socket docker.service");
 
         assertThat(present(recorded).values().get("running")).isEqualTo(Values.bool(false));
@@ -187,17 +190,17 @@ class RealEngineTest {
 
     @Test
     @Order(8)
-    void a_version_that_does_not_exist_is_refused_with_those_that_do() {
+    void rejects_an_unavailable_version_and_lists_the_available_ones() {
         Entries newer = spec(body().with("version", Values.text("99.1")));
 
         assertThatThrownBy(() -> change(newer))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("real: there is no Docker Engine 99.1", "there is 20.10.");
+                .hasMessageContainingAll("real: Docker Engine 99.1 is not available", "Available versions: 20.10.");
     }
 
     @Test
     @Order(9)
-    void an_installation_that_was_broken_off_is_finished_before_anything_else() throws Exception {
+    void completes_an_interrupted_installation_first() throws Exception {
         String state = "dpkg-query -W -f '${db:Status-Status}' docker.io";
         host.inside("cd /root && apt-get -q download docker.io && dpkg --unpack docker.io_*.deb && rm docker.io_*.deb");
         assertThat(host.inside(state)).isEqualTo("unpacked");
@@ -210,7 +213,7 @@ class RealEngineTest {
 
     @Test
     @Order(10)
-    void an_engine_that_is_let_go_keeps_running_where_its_data_are_without_our_other_settings() throws Exception {
+    void unconfigured_engine_keeps_running_with_only_its_storage_settings() throws Exception {
         run(List.of(new UnconfigureEngine(ENGINE, recorded)));
 
         assertThat(host.inside("cat /etc/docker/daemon.json"))

@@ -45,7 +45,7 @@ class RealUntidyHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
-    void settings_are_checked_applied_and_rolled_back_around_what_the_owner_set_up(String suite) throws Exception {
+    void checks_applies_and_rolls_back_settings_on_a_customized_host(String suite) throws Exception {
         String image = Local.run("bash", System.getProperty("skep.home") + "/bin/lab-image.sh", suite)
                 .lines()
                 .toList()
@@ -77,7 +77,7 @@ class RealUntidyHostTest {
 
             configure(world, "options", Map.of("default-shm-size", "32M"));
             assertThatThrownBy(() -> configure(world, "options", Map.of("seccomp-profile", "/srv/site/deny.json")))
-                    .hasMessageContainingAll("starts no container", "runs with them");
+                    .hasMessageContainingAll("cannot start a container", "is running with them");
 
             assertThat(host.inside(FILE)).isEqualTo("/srv/site/daemon.json\n640 admin");
             assertThat(host.inside("cat /srv/site/daemon.json"))

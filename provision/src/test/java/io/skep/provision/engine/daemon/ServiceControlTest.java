@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** An engine whose service is no systemd's. */
+/** Tests an engine whose service is started by an init script instead of systemd. */
 class ServiceControlTest {
 
     private static final Entries SPEC = Specs.of(Entries.of(Map.of(
             "log_driver", Values.text("local"), "environment", Values.textEntries(Map.of("TMPDIR", "/it's here")))));
 
     @Test
-    void each_init_has_its_own_words() {
+    void uses_the_commands_of_each_init_system() {
         ServiceControl openrc = of("openrc");
         ServiceControl sysvinit = of("sysvinit");
 
@@ -42,7 +42,7 @@ class ServiceControlTest {
     }
 
     @Test
-    void its_environment_is_a_file_that_the_scripts_own_one_reads() throws Exception {
+    void writes_the_environment_to_a_file_that_the_init_script_sources() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").init("sysvinit");
 
         run(engine, SPEC, Entries.NONE);
@@ -72,7 +72,7 @@ class ServiceControlTest {
     }
 
     @Test
-    void openrcs_scripts_read_a_folder_of_their_own() {
+    void uses_conf_d_only_on_alpine() {
         assertThat(EnvironmentFile.of(HostFacts.parse("init=openrc\npackages=apk"))
                         .reader())
                 .isEqualTo("/etc/conf.d/docker");
@@ -82,7 +82,7 @@ class ServiceControlTest {
     }
 
     @Test
-    void the_environment_is_read_back_as_it_was_asked_for() {
+    void environment_survives_a_round_trip() {
         Entries spec = Specs.of(Entries.of(Map.of(
                 "environment",
                 Values.textEntries(Map.of("ONE", "a 'b' $c \"d\"\\", "TWO", "two\nlines")),
@@ -96,14 +96,13 @@ class ServiceControlTest {
     }
 
     @Test
-    void certificates_are_refused_before_anything_is_touched() {
+    void rejects_tls_before_changing_anything() {
         PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").init("openrc");
         Entries tls = Specs.of(Entries.of(Map.of("tls", Entries.of(Map.of("listen", Values.text("0.0.0.0"))))));
 
         assertThatThrownBy(() -> run(engine, tls, Entries.NONE))
                 .isInstanceOf(UserError.class)
-                .hasMessage("alpha: tls needs systemd, which opens the engine's port, and debian 12 starts its services"
-                        + " with openrc. Take tls out of its engine block; its engine is reached over SSH as well");
+                .hasMessage("alpha: tls requires systemd to open the engine's port, but debian 12 uses openrc." + " Remove the tls block. The engine remains reachable over SSH");
         assertThat(engine.host.changes()).isEmpty();
     }
 

@@ -35,14 +35,14 @@ class ServiceDropInTest {
     }
 
     @Test
-    void no_variable_is_no_file() {
+    void needs_no_file_without_variables() {
         assertThat(ServiceDropIn.of(Entries.NONE)).isEmpty();
         assertThat(ServiceDropIn.seen("", Set.of())).isEqualTo(Entries.NONE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "50%", "a \"b\" c", "back\\slash", "two\nlines", "%h\\n$HOME", "tail\\"})
-    void any_text_comes_back_as_it_was(String text) {
+    void any_value_survives_a_round_trip(String text) {
         Entries spec = Entries.of(Map.of("environment", Values.textEntries(Map.of("X", text))));
 
         assertThat(ServiceDropIn.of(spec).lines()).hasSize(3);
@@ -50,7 +50,7 @@ class ServiceDropInTest {
     }
 
     @Test
-    void a_proxy_that_was_asked_for_as_a_variable_is_one() {
+    void proxy_variable_set_in_environment_is_observed_there() {
         String file = "[Service]\nEnvironment=\"HTTP_PROXY=http://p\"\n";
 
         assertThat(ServiceDropIn.seen(file, Set.of("HTTP_PROXY")).get("environment"))

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The engine's steps on a host whose owner has flags, masks, links or private files. */
+/**
+ * Tests the engine's steps on a host whose owner has added dockerd flags, masked units, symbolic links or restricted
+ * file modes.
+ */
 class UntidyHostTest {
     private static final Address ENGINE = Address.of("engine", "alpha");
     private static final Entries LABELS = Entries.of(Map.of("labels", Values.textEntries(Map.of("size", "small"))));
@@ -43,7 +46,7 @@ class UntidyHostTest {
                 "unit Environment=DOCKER_OPTS='--label rack=r1'",
                 "variable # /etc/default/site.conf\nvariable DOCKER_OPTS=\"--label rack=r1\""
             })
-    void a_flag_that_conflicts_is_named_with_its_file_before_anything_is_written(String setup) {
+    void reports_a_conflicting_flag_and_its_file_before_writing_anything(String setup) {
         engine.host.answers(HostSetup.COMMAND, 0, UNIT + setup);
 
         assertThatThrownBy(() -> configure(LABELS))
@@ -61,7 +64,7 @@ class UntidyHostTest {
                 "variable UNUSED=\"--label rack=r1\"",
                 "variable DOCKER_OPTS=\"--debug\" # --label rack=r1"
             })
-    void a_flag_that_dockerd_does_not_get_is_no_conflict(String setup) throws Exception {
+    void ignores_flags_that_do_not_reach_dockerd(String setup) throws Exception {
         engine.host.answers(HostSetup.COMMAND, 0, UNIT + setup);
 
         configure(LABELS);
@@ -78,13 +81,13 @@ class UntidyHostTest {
         "--dns, dns",
         "-s, storage-driver"
     })
-    void a_flag_is_matched_with_its_key(String flag, String key) {
+    void maps_a_flag_to_its_key(String flag, String key) {
         assertThat(DaemonKeys.ofFlag(flag)).isEqualTo(key);
     }
 
     @ParameterizedTest
     @CsvSource({"--log-driver=journald, false", "--log-opt max-size=1m, false", "--log-driver json-file, true"})
-    void the_default_log_limit_gives_way_to_flags(String flags, boolean limited) throws Exception {
+    void log_flags_override_the_default_log_limit(String flags, boolean limited) throws Exception {
         PlayedEngine bare = new PlayedEngine();
         bare.host.answers(
                 HostSetup.COMMAND, 0, "variable # /etc/default/docker\nvariable DOCKER_OPTS=\"" + flags + "\"\n");
@@ -96,7 +99,7 @@ class UntidyHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"docker.service", "docker.socket"})
-    void a_masked_unit_is_named_if_the_engine_has_to_start(String unit) throws Exception {
+    void reports_a_masked_unit_if_the_engine_must_restart(String unit) throws Exception {
         engine.host.answers(HostSetup.COMMAND, 0, UNIT + "masked " + unit);
         configure(LABELS);
 
@@ -105,7 +108,7 @@ class UntidyHostTest {
     }
 
     @Test
-    void systemds_own_refusal_is_shown_instead_of_old_journal_lines() {
+    void shows_the_systemd_error_instead_of_old_journal_lines() {
         engine.failsToStart("level=error msg=\"last week\"").stopped();
         engine.host.answers(
                 EngineService.RESTART.line(),
@@ -117,7 +120,7 @@ class UntidyHostTest {
     }
 
     @Test
-    void live_restore_does_not_reach_the_restart_of_a_node() {
+    void rejects_live_restore_before_restarting_a_node() {
         engine.inSwarm().host.file(EngineFiles.DAEMON, "{\"live-restore\": true}");
 
         assertThatThrownBy(() -> configure(LOGS)).hasMessageContaining("enables live-restore");
@@ -149,12 +152,12 @@ class UntidyHostTest {
     }
 
     @Test
-    void an_upgrade_after_which_no_container_starts_fails() {
+    void upgrade_fails_if_no_container_starts_afterwards() {
         engine.host.answers(ContainerCheck.COMMAND, 1, "docker: Error response from daemon: no cgroup.\n");
         engine.binary("20.10.25");
 
         assertThatThrownBy(() -> new InstallEngine(ENGINE, Entries.NONE).run(world()))
-                .hasMessageContaining("starts no container: no cgroup");
+                .hasMessageContaining("cannot start a container: no cgroup");
     }
 
     @Test
@@ -168,7 +171,7 @@ class UntidyHostTest {
     }
 
     @Test
-    void packages_that_cannot_be_downloaded_stop_an_upgrade_before_it_installs_anything() throws Exception {
+    void download_failure_stops_an_upgrade_before_it_installs_anything() throws Exception {
         PlayedEngine old = PlayedEngine.runs("19.03.1");
         old.host.answers("--download-only", 100, "E: Failed to fetch http://m/docker.io.deb 404\n");
         EngineHost host = EngineHost.of(new FakeHostContext(Path.of("/nowhere")).host("alpha", old.host), ENGINE);

@@ -31,12 +31,12 @@ class EngineSourceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            https://a.example.org | ''               | repository needs url and fingerprint together
+            https://a.example.org | ''               | repository.url and repository.fingerprint must be set together
             https://a.example.org | ABCD             | must be 40 hexadecimal digits
-            https://me:pw@a.org   | %s               | belong into /etc/apt/auth.conf.d
-            mirror                | %s               | repository.url must be an address
+            https://me:pw@a.org   | %s               | Put credentials in /etc/apt/auth.conf.d
+            mirror                | %s               | repository.url must be a URL
             """)
-    void a_repository_of_ones_own_needs_an_address_and_the_whole_fingerprint(
+    void custom_repository_requires_a_url_and_a_full_fingerprint(
             String url, String fingerprint, String problem) {
         Entries repository = Values.textEntries(
                 fingerprint.isEmpty()
@@ -51,16 +51,16 @@ class EngineSourceTest {
     }
 
     @Test
-    void a_repository_without_its_source_and_a_version_that_is_none_are_refused() {
+    void rejects_a_repository_without_its_source_and_an_invalid_version() {
         assertThat(Specs.problems(Entries.of(Map.of(
                         "repository", Values.textEntries(Map.of("channel", "test")), "version", Values.text(">= 28")))))
-                .anySatisfy(problem -> assertThat(problem).contains("write source = \"docker\" beside it"))
-                .anySatisfy(problem -> assertThat(problem).contains("version is \">= 28\"; write a version"))
+                .anySatisfy(problem -> assertThat(problem).contains("Set source = \"docker\""))
+                .anySatisfy(problem -> assertThat(problem).contains("version \">= 28\" is not valid. Use a full version"))
                 .hasSize(2);
     }
 
     @Test
-    void an_engine_of_the_distribution_makes_room_for_dockers_where_that_is_asked_for() throws Exception {
+    void replaces_a_distribution_engine_if_the_source_is_docker() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("20.10.24");
         engine.host.answers(CE_THERE, 1, "");
         engine.host.answers("madison docker-ce", 0, " docker-ce | 5:20.10.24-1 | http://m b/stable amd64 Packages\n");
@@ -72,7 +72,7 @@ class EngineSourceTest {
     }
 
     @Test
-    void an_engine_from_docker_is_left_alone_where_no_source_is_written_and_the_message_names_it() {
+    void keeps_an_engine_from_docker_and_suggests_its_source_if_none_is_set() {
         PlayedEngine engine = PlayedEngine.runs("28.5.2");
         engine.host.answers(DISTRIBUTED_THERE, 1, "");
         engine.host.answers(CE_THERE, 0, "");
@@ -80,13 +80,12 @@ class EngineSourceTest {
         assertThatThrownBy(() -> install(engine, Entries.of(Map.of("version", Values.text("29")))))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "alpha: Docker Engine 28.5.2 is there, but not from the distribution's own packages, so skep"
-                                + " cannot make it 29. Write source = \"docker\", or change it by hand");
+                        "alpha: the existing Docker Engine 28.5.2 was not installed from the distribution's own packages," + " so skep cannot change it to 29. Set source = \"docker\", or change the engine manually");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void with_none_an_engine_is_taken_as_it_is_and_never_installed() throws Exception {
+    void source_none_accepts_an_existing_engine_and_never_installs_one() throws Exception {
         PlayedEngine there = PlayedEngine.runs("28.5.2");
         install(there, NONE.with("version", Values.text("28")));
         assertThat(there.host.changes()).isEmpty();
@@ -101,7 +100,7 @@ class EngineSourceTest {
     }
 
     @Test
-    void a_script_that_fails_is_not_run_a_second_time_and_what_it_said_is_told() {
+    void reports_the_output_of_a_failed_script_and_does_not_retry_it() {
         PlayedEngine engine = new PlayedEngine();
         engine.host.answers("echo 28", 0, "28\n").answers("VERSION=28", 1, "no room\n");
 
@@ -115,7 +114,7 @@ class EngineSourceTest {
     }
 
     @Test
-    void why_a_file_did_not_come_is_told_and_nothing_is_run() {
+    void reports_a_failed_download_and_runs_nothing() {
         PlayedEngine engine = new PlayedEngine();
         engine.host.answers("curl", 1, "E: https://get.example.org cannot be fetched\n");
 
@@ -127,7 +126,7 @@ class EngineSourceTest {
     }
 
     @Test
-    void the_reason_is_told_though_the_settings_cannot_be_taken_back() {
+    void reports_the_original_failure_even_if_the_cleanup_fails() {
         PlayedEngine engine = new PlayedEngine();
         engine.host.answers("echo 28", 0, "28\n").answers("VERSION=28", 1, "no room\n");
         engine.host.answers(EngineFiles.RESTORE.line(), 1, "read-only file system");

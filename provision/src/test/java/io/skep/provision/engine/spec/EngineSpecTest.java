@@ -29,7 +29,7 @@ class EngineSpecTest {
             Values.texts(List.of("localhost", "127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"));
 
     @Test
-    void what_is_written_of_a_proxy_counts_and_without_one_nothing_is_near() {
+    void adds_no_default_no_proxy_if_it_is_set_or_there_is_no_proxy() {
         Entries http = Entries.of(Map.of("http", Values.text("http://p")));
         Entries written = http.with("no_proxy", Values.texts(List.of()));
         Entries lone = Entries.of(Map.of("no_proxy", Values.texts(List.of("example.org"))));
@@ -41,7 +41,7 @@ class EngineSpecTest {
     }
 
     @Test
-    void the_block_is_laid_over_its_profile_maps_by_key() {
+    void merges_the_block_over_its_profile_and_maps_by_key() {
         Entries body = Entries.of(Map.of(
                 "profile",
                 PROFILE,
@@ -62,7 +62,7 @@ class EngineSpecTest {
     }
 
     @Test
-    void what_is_not_written_is_not_looked_after() {
+    void leaves_unset_attributes_unmanaged() {
         assertThat(Specs.of(Entries.NONE)).isEqualTo(Entries.of(Map.of("running", Values.bool(true))));
     }
 
@@ -102,7 +102,7 @@ class EngineSpecTest {
     }
 
     @Test
-    void the_resource_is_on_its_host_and_needs_it() {
+    void resource_is_named_after_its_host_and_depends_on_it() {
         TreeSet<Address> needs = new TreeSet<>(List.of(Address.of("archive", "web")));
 
         Resource resource = Specs.resource(Entries.NONE, needs);
@@ -113,30 +113,30 @@ class EngineSpecTest {
     }
 
     @Test
-    void what_cannot_work_is_said_before_anything_is_done() {
+    void reports_invalid_blocks_during_validation() {
         assertThat(Specs.problems(Entries.of(Map.of("profile", Values.text("small")))))
                 .containsExactly("host.real: \"profile\" must be an engine profile, such as engine.small.");
         assertThat(Specs.problems(Entries.of(Map.of("profile", referred("host.web")))))
-                .containsExactly("host.real: \"profile\" is host.web, which is no engine profile.");
+                .containsExactly("host.real: \"profile\" refers to host.web, which is not an engine profile.");
         assertThat(Specs.problems(options("hosts")))
                 .singleElement()
                 .asString()
-                .contains("clashes with the engine's service");
+                .contains("conflicts with the engine's service unit");
         assertThat(Specs.problems(options("data-root")))
-                .containsExactly("host.real: options has \"data-root\"; write it as \"data_root\" instead.");
+                .containsExactly("host.real: options must not contain \"data-root\". Use the attribute \"data_root\" instead.");
         assertThat(Specs.problems(options("mtu"))).isEmpty();
         assertThat(Specs.problems(Entries.of(Map.of("users", Values.texts(List.of("ann", "-G"))))))
-                .containsExactly("host.real: users has \"-G\", which is no name of a user.");
+                .containsExactly("host.real: users contains \"-G\", which is not a valid user name.");
         assertThat(Specs.problems(Entries.of(Map.of("environment", Values.textEntries(Map.of("a b", "x"))))))
-                .containsExactly("host.real: environment has \"a b\", which is no name of a variable.");
+                .containsExactly("host.real: environment contains \"a b\", which is not a valid variable name.");
         assertThat(Specs.problems(Entries.of(Map.of(
                         "environment", Values.textEntries(Map.of("HTTP_PROXY", "x")),
                         "proxy", Values.textEntries(Map.of("http", "y"))))))
-                .containsExactly("host.real: environment has \"HTTP_PROXY\" beside a proxy block; keep one.");
+                .containsExactly("host.real: \"HTTP_PROXY\" in environment conflicts with the proxy block. Remove one of them.");
     }
 
     @Test
-    void what_is_dropped_is_what_was_set_and_is_no_more() {
+    void lists_the_settings_that_were_removed() {
         Entries before = Entries.of(Map.of(
                 "version", Values.text("20.10"),
                 "preload", Values.texts(List.of("a.tar")),
@@ -152,7 +152,7 @@ class EngineSpecTest {
     }
 
     @Test
-    void a_reference_to_a_profile_brings_its_attributes_and_nothing_else() {
+    void profile_reference_contributes_only_its_attributes() {
         assertThat(Specs.of(Entries.of(Map.of("profile", referred("engine.small")))))
                 .isEqualTo(Entries.of(Map.of("version", Values.text("20.10"), "running", Values.bool(true))));
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KnownBadVersionsTest {
 
     @Test
-    void every_entry_has_a_date_a_source_and_says_what_breaks() {
+    void every_entry_has_a_date_a_source_and_a_description() {
         assertThat(KnownBadVersions.all()).isNotEmpty().allSatisfy(bad -> {
             assertThat(bad.version()).matches("\\d+(\\.\\d+)*");
             assertThat(bad.date()).matches("20\\d\\d-\\d\\d-\\d\\d");
@@ -25,19 +25,19 @@ class KnownBadVersionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"28.2", "28.2.2", "28.2.2+dfsg1-1", "5:28.2.1-1~debian.12~bookworm", "~> 28.2.1"})
-    void a_bad_version_is_told_however_it_is_written(String version) {
+    void finds_a_bad_version_in_any_notation(String version) {
         assertThat(KnownBadVersions.of(version))
                 .hasValueSatisfying(bad -> assertThat(bad.version()).isEqualTo("28.2"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"28", "28.20", "28.3.0", "20.10.24", "~> 28.2", ""})
-    void others_are_not(String version) {
+    void does_not_flag_other_versions(String version) {
         assertThat(KnownBadVersions.of(version)).isEmpty();
     }
 
     @Test
-    void the_block_and_its_line_are_named_with_the_source() {
+    void warning_names_the_block_its_location_and_the_source() {
         Entries body = Entries.of(Map.of("version", Values.text("28.2.2")));
 
         assertThat(Specs.warnings(body)).singleElement().satisfies(said -> {

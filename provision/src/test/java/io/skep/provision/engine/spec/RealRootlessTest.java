@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An engine that runs as a user on one real host, and then as root, told in order. */
+/** Tests an engine that runs rootless on one real host, and then as root. The tests run in order. */
 @Tag("slow")
 @Tag("engines")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -73,7 +73,7 @@ class RealRootlessTest {
 
     @Test
     @Order(1)
-    void all_that_a_host_lacks_for_it_is_told_at_once() {
+    void reports_all_missing_prerequisites_at_once() {
         assertThatThrownBy(() -> apply(ANNS))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
@@ -87,7 +87,7 @@ class RealRootlessTest {
 
     @Test
     @Order(2)
-    void the_engine_is_the_users_from_the_beginning_and_containers_run() throws Exception {
+    void runs_as_the_user_from_the_first_start_and_runs_containers() throws Exception {
         host.inside(
                 "systemctl unmask systemd-logind.service && echo 'c /dev/net/tun 0666 - - - 10:200' > /etc/tmpfiles.d/tun.conf"
                         + " && mkdir -p /dev/net && systemd-tmpfiles --create /etc/tmpfiles.d/tun.conf");
@@ -96,7 +96,7 @@ class RealRootlessTest {
 
         assertThat(host.inside(ENGINES)).isEqualTo("ann");
         assertThat(host.inside("ls -A /var/lib/docker"))
-                .as("what root's engine wrote")
+                .as("files written by root's engine")
                 .isEmpty();
         assertThat(host.inside("docker info -f '{{.DockerRootDir}} {{.Labels}} {{.SecurityOptions}}'"))
                 .startsWith("/opt/ann [size=small]")
@@ -112,7 +112,7 @@ class RealRootlessTest {
 
     @Test
     @Order(3)
-    void a_label_is_changed_without_a_restart_and_wrong_settings_are_taken_back() throws Exception {
+    void reloads_labels_without_a_restart_and_rolls_back_invalid_settings() throws Exception {
         String process = host.inside("pidof dockerd");
         Entries large = ANNS.with("labels", Values.textEntries(Map.of("size", "large")));
 
@@ -121,13 +121,13 @@ class RealRootlessTest {
         assertThat(host.inside("docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + process);
         assertThatThrownBy(() -> apply(large.with("options", Values.textEntries(Map.of("none-such", "x")))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("none-such", "The old ones were put back and the engine runs with them");
+                .hasMessageContainingAll("none-such", "The previous settings were restored, and the engine is running with them");
         assertThat(seen(large)).isEqualTo(large);
     }
 
     @Test
     @Order(4)
-    void it_becomes_roots_only_without_containers_and_without_the_users_data() throws Exception {
+    void switches_to_root_only_without_containers_and_without_the_users_data_root() throws Exception {
         Entries roots = Specs.of(Entries.NONE);
         assertThatThrownBy(() -> apply(roots.with("data_root", ANNS.get("data_root"))))
                 .isInstanceOf(UserError.class)
@@ -147,7 +147,7 @@ class RealRootlessTest {
 
     @Test
     @Order(5)
-    void the_user_finds_the_images_again() throws Exception {
+    void switching_back_to_the_user_restores_the_images() throws Exception {
         apply(ANNS);
 
         assertThat(host.inside(ENGINES)).isEqualTo("ann");
@@ -156,7 +156,7 @@ class RealRootlessTest {
 
     @Test
     @Order(6)
-    void after_a_reboot_the_users_engine_runs_and_roots_does_not() {
+    void only_the_rootless_engine_runs_after_a_reboot() {
         host.reboot();
 
         host.inside(

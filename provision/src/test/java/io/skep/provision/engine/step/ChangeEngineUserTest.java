@@ -23,7 +23,7 @@ class ChangeEngineUserTest {
     private final PlayedEngine engine = PlayedEngine.runs("28.5.2");
 
     @Test
-    void roots_engine_is_never_left_with_the_users_data_root() throws Exception {
+    void removes_the_users_data_root_when_switching_to_root() throws Exception {
         engine.host
                 .file(Rootless.MARK, "ann\n")
                 .file(EngineFiles.DAEMON, "{\"data-root\": \"/srv/ann\", \"debug\": true}");
@@ -41,7 +41,7 @@ class ChangeEngineUserTest {
     }
 
     @Test
-    void an_engine_that_works_is_not_stopped_for_one_whose_programs_are_missing() {
+    void does_not_stop_a_working_engine_if_rootless_tools_are_missing() {
         engine.host.answers(RootlessService.MISSING, 0, "rootlesskit is missing\n");
         Entries adopted = ANNS.with("source", Values.text("none"));
 
@@ -52,7 +52,7 @@ class ChangeEngineUserTest {
     }
 
     @Test
-    void an_engine_from_dockers_packages_gets_dockers_rootless_ones() throws Exception {
+    void installs_dockers_rootless_extras_for_an_engine_from_docker() throws Exception {
         engine.host.answers("docker.io 2> /dev/null | grep -qE", 1, "");
 
         new ChangeEngineUser(ENGINE, ANNS).run(world(engine));
@@ -61,16 +61,16 @@ class ChangeEngineUserTest {
     }
 
     @Test
-    void a_member_of_a_swarm_and_a_host_without_systemd_are_refused() {
+    void rejects_a_swarm_member_and_a_host_without_systemd() {
         engine.inSwarm().init("openrc");
 
         assertThatThrownBy(() -> new ChangeEngineUser(ENGINE, ANNS).run(world(engine)))
-                .hasMessageContainingAll("not started by systemd", "its place in a swarm");
+                .hasMessageContainingAll("does not use systemd", "its swarm membership");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void what_was_made_ready_for_a_user_goes_before_roots_engine_is_installed() throws Exception {
+    void removes_a_rootless_setup_before_installing_an_engine_for_root() throws Exception {
         PlayedEngine none = new PlayedEngine();
         none.host.file(Rootless.MARK, "ann\n");
 

@@ -27,7 +27,7 @@ class ConfigureEngineTest {
     private final PlayedEngine engine = PlayedEngine.runs("20.10.24");
 
     @Test
-    void settings_that_are_so_already_change_nothing() throws Exception {
+    void changes_nothing_if_the_settings_already_match() throws Exception {
         engine.host.file(DAEMON, "{\"log-driver\": \"local\"}");
 
         configure(LOGS);
@@ -36,7 +36,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void the_old_files_are_kept_until_the_engine_runs_with_the_new_ones() throws Exception {
+    void keeps_the_backup_until_the_engine_runs_with_the_new_files() throws Exception {
         configure(LOGS);
 
         assertThat(engine.host.changes())
@@ -50,7 +50,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void what_a_running_engine_takes_over_needs_no_restart() throws Exception {
+    void reloadable_settings_need_no_restart() throws Exception {
         configure(LABELS);
 
         assertThat(engine.host.changes())
@@ -59,7 +59,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void containers_go_on_when_live_restore_is_turned_on_for_that_needs_no_restart_either() throws Exception {
+    void enabling_live_restore_needs_no_restart() throws Exception {
         configure(Entries.of(Map.of("options", Entries.of(Map.of("live-restore", Values.bool(true))))));
 
         assertThat(engine.host.changes())
@@ -68,7 +68,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void a_reload_that_is_not_confirmed_becomes_a_restart() throws Exception {
+    void falls_back_to_a_restart_if_the_reload_is_not_confirmed() throws Exception {
         engine.host.answers(EngineService.RELOAD, 1, "");
 
         configure(LABELS);
@@ -78,7 +78,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void a_new_environment_is_for_root_alone_and_restarts_the_engine() throws Exception {
+    void writes_a_new_environment_readable_only_by_root_and_restarts() throws Exception {
         Value secret = new Value.Secret(Values.text("http://user:canary@p"), new Value.Source("var.p", Entries.NONE));
 
         configure(LABELS.with("proxy", Entries.of(Map.of("http", secret))));
@@ -91,7 +91,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void what_is_no_longer_wanted_is_removed_and_what_is_not_ours_stays() throws Exception {
+    void removes_dropped_settings_and_keeps_unmanaged_ones() throws Exception {
         engine.host.file(DAEMON, "{\"mtu\": 1400, \"log-driver\": \"local\"}").file(EngineFiles.DROP_IN, "[Service]\n");
 
         new ConfigureEngine(ENGINE, Entries.NONE, LOGS).run(world());
@@ -101,19 +101,19 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void settings_the_engine_refuses_are_put_back_before_it_is_touched() {
+    void restores_rejected_settings_without_a_restart() {
         engine.host.answers(EngineService.VALIDATE, 1, "unable to configure: unknown key");
 
         assertThatThrownBy(() -> configure(LOGS))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("alpha: Docker Engine refuses", "unknown key", "the engine was not touched");
+                .hasMessageContainingAll("alpha: Docker Engine rejected", "unknown key", "the engine was not restarted");
         assertThat(engine.host.changes())
                 .contains(EngineFiles.RESTORE.line())
                 .doesNotContain(EngineService.RESTART.line());
     }
 
     @Test
-    void an_engine_that_does_not_come_up_gets_its_old_files_back() {
+    void restores_the_previous_files_if_the_engine_does_not_start() {
         engine.failsToStart(
                 "time=\"x\" level=info msg=\"Starting up\"\nunable to configure the Docker daemon with file /etc/docker/daemon.json: bad\n");
 
@@ -130,20 +130,20 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void an_engine_that_runs_but_not_as_asked_is_a_failure_too() {
+    void fails_if_the_engine_runs_with_different_settings() {
         assertThatThrownBy(() -> configure(Entries.of(Map.of("data_root", Values.text("/opt/docker")))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("it runs with data_root \"/var/lib/docker\", not \"/opt/docker\"");
+                .hasMessageContaining("it is running with data_root \"/var/lib/docker\" instead of \"/opt/docker\"");
     }
 
     @Test
-    void a_change_that_was_broken_off_is_carried_through() throws Exception {
+    void completes_an_interrupted_change() throws Exception {
         engine.host.file(DAEMON, "{\"log-driver\": \"local\"}");
         engine.host.run(EngineFiles.KEEP);
 
         configure(LOGS);
 
-        // The files of before may have named other sockets.
+        // The previous files may have specified different sockets.
         assertThat(engine.host.changes())
                 .contains(EngineService.REOPEN.line())
                 .last()
@@ -161,18 +161,18 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void an_engine_in_a_swarm_does_not_move() {
+    void refuses_to_change_the_data_root_of_a_swarm_member() {
         engine.inSwarm();
 
         assertThatThrownBy(() -> configure(Entries.of(Map.of("data_root", Values.text("/opt/docker")))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
-                        "alpha: the engine keeps its place in a swarm in /var/lib/docker", "Take the host out");
+                        "alpha: the engine stores its swarm membership in /var/lib/docker", "Remove the host from the swarm");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void a_file_that_is_no_json_is_not_touched() {
+    void does_not_overwrite_a_file_that_is_not_valid_json() {
         engine.host.file(DAEMON, "{\"log-driver\": ");
 
         assertThatThrownBy(() -> configure(LOGS))
@@ -182,7 +182,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void letting_go_takes_back_what_is_ours_and_the_hold() throws Exception {
+    void unconfigure_removes_managed_settings_and_releases_the_package_hold() throws Exception {
         engine.host.file(DAEMON, "{\"log-driver\": \"local\"}");
 
         new UnconfigureEngine(ENGINE, LOGS).run(world());
@@ -197,7 +197,7 @@ class ConfigureEngineTest {
     }
 
     @Test
-    void an_engine_that_is_let_go_still_finds_its_containers() throws Exception {
+    void unconfigure_keeps_the_storage_settings() throws Exception {
         engine.host.file(
                 DAEMON, "{\"data-root\": \"/opt/docker\", \"storage-driver\": \"btrfs\", \"log-driver\": \"local\"}");
         Entries spec = LOGS.with("data_root", Values.text("/opt/docker")).with("storage_driver", Values.text("btrfs"));

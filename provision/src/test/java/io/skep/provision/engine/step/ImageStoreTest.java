@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of images where an engine is made older. */
+/** Tests that a downgrade does not hide an engine's images. */
 class ImageStoreTest {
 
     private static final Entries OLDER = Entries.NONE.with("version", Values.text("20.10"));
 
     @Test
-    void an_engine_that_would_start_without_its_images_is_not_made_older() {
+    void refuses_a_downgrade_that_would_hide_images() {
         PlayedEngine engine = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
 
         assertThatThrownBy(() -> install(engine, OLDER))
@@ -36,7 +36,7 @@ class ImageStoreTest {
     }
 
     @Test
-    void it_is_where_the_topology_or_the_host_says_which_store_it_has() throws Exception {
+    void allows_a_downgrade_if_the_topology_or_the_host_selects_the_store() throws Exception {
         PlayedEngine asked = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
         PlayedEngine written = PlayedEngine.runs("29.0.2").keepsInContainerd(5);
         written.host.file(EngineFiles.DAEMON, "{\"features\": {\"containerd-snapshotter\": true}}");
@@ -50,7 +50,7 @@ class ImageStoreTest {
     }
 
     @Test
-    void it_is_where_nothing_is_lost() throws Exception {
+    void allows_a_downgrade_if_nothing_is_lost() throws Exception {
         PlayedEngine empty = PlayedEngine.runs("29.0.2").keepsInContainerd(0);
         PlayedEngine upgraded = PlayedEngine.runs("29.0.2");
 
@@ -71,7 +71,7 @@ class ImageStoreTest {
         "any, false",
         "'', false",
     })
-    void what_is_before_29_is_told_by_its_first_number(String version, boolean before) {
+    void compares_a_version_with_29_by_its_major_number(String version, boolean before) {
         assertThat(EngineVersion.before(29, version)).isEqualTo(before);
     }
 

@@ -25,7 +25,7 @@ class InstallEngineTest {
             Map.of("version", Values.text("20.10"), "log_driver", Values.text("local"), "running", Values.bool(true)));
 
     @Test
-    void settings_are_written_before_the_first_start_and_kept_once_it_runs() throws Exception {
+    void writes_settings_before_the_first_start_and_keeps_them() throws Exception {
         PlayedEngine engine = new PlayedEngine();
 
         Entries outputs = install(engine, SPEC);
@@ -50,7 +50,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void facts_are_read_before_it_and_once_more_after_it_since_packages_may_bring_modules() throws Exception {
+    void rereads_host_facts_after_installing_because_packages_may_add_modules() throws Exception {
         PlayedEngine engine = new PlayedEngine();
         AtomicInteger readings = new AtomicInteger();
         engine.host.answers("os-release", () -> {
@@ -68,7 +68,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void an_engine_of_the_wanted_version_is_left_alone() throws Exception {
+    void leaves_an_engine_of_the_desired_version_unchanged() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("20.10.5+dfsg1");
 
         install(engine, SPEC);
@@ -77,7 +77,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void an_installation_that_still_goes_on_or_was_broken_off_is_waited_for_and_finished() throws Exception {
+    void completes_an_installation_that_is_in_progress_or_was_interrupted() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("20.10.24+dfsg1").unfinished();
 
         install(engine, SPEC);
@@ -89,7 +89,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void after_an_upgrade_the_engine_is_restarted_for_the_package_does_not() throws Exception {
+    void restarts_after_an_upgrade_because_the_package_does_not() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("19.03.1");
 
         install(engine, SPEC);
@@ -99,7 +99,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void a_restart_that_a_broken_off_upgrade_left_out_is_made_up_for() throws Exception {
+    void performs_the_restart_that_an_interrupted_upgrade_missed() throws Exception {
         PlayedEngine engine = PlayedEngine.runs("19.03.1").binary("20.10.24+dfsg1");
 
         install(engine, SPEC);
@@ -108,19 +108,19 @@ class InstallEngineTest {
     }
 
     @Test
-    void a_version_that_is_not_there_is_refused_with_those_that_are_once_the_lists_are_new() {
+    void updates_the_index_before_rejecting_an_unavailable_version() {
         PlayedEngine engine = new PlayedEngine();
 
         assertThatThrownBy(() -> install(engine, SPEC.with("version", Values.text("28"))))
                 .isInstanceOf(UserError.class)
                 .hasMessage(
-                        "alpha: there is no Docker Engine 28 in the distribution's own packages; there is 20.10.24+dfsg1-1+b3");
+                        "alpha: Docker Engine 28 is not available from the distribution's own packages." + " Available versions: 20.10.24+dfsg1-1+b3");
         assertThat(engine.host.changes()).anyMatch(line -> line.startsWith("detached act-1-lists-anew: "));
         assertThat(engine.host.changes()).noneMatch(line -> line.contains("apt install"));
     }
 
     @Test
-    void packages_that_the_archive_replaced_are_found_with_new_lists() throws Exception {
+    void retries_with_an_updated_index_if_packages_were_superseded() throws Exception {
         PlayedEngine engine = new PlayedEngine();
         AtomicInteger tries = new AtomicInteger();
         PlayedEngine installed = PlayedEngine.runs("20.10.24+dfsg1");
@@ -145,7 +145,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void what_apt_complains_of_is_told_with_the_host() {
+    void reports_apt_errors_with_the_host_name() {
         PlayedEngine engine = new PlayedEngine();
         engine.host.answers("apt install", 100, "Reading...\nE: You don't have enough free space\nbye\n");
 
@@ -157,7 +157,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void a_system_nobody_installs_on_is_named() {
+    void names_an_unsupported_system() {
         assertThatThrownBy(() -> install(new PlayedEngine().init("runit"), SPEC))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(
@@ -165,7 +165,7 @@ class InstallEngineTest {
     }
 
     @Test
-    void an_engine_from_elsewhere_is_not_replaced() {
+    void does_not_replace_an_engine_from_another_source() {
         PlayedEngine engine = PlayedEngine.runs("28.5.2");
         engine.host.answers("dpkg-query -W -f '\\''${db:Status-Status}'\\'' docker.io 2>", 1, "");
         engine.host.answers("docker-ce 2>", 1, "");
@@ -173,13 +173,13 @@ class InstallEngineTest {
         assertThatThrownBy(() -> install(engine, SPEC))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining(
-                        "alpha: Docker Engine 28.5.2 is there, but not from the distribution's own packages")
-                .hasMessageContaining("Write version = \"28.5.2\"");
+                        "alpha: the existing Docker Engine 28.5.2 was not installed from the distribution's own packages")
+                .hasMessageContaining("Set version = \"28.5.2\"");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void a_first_start_that_fails_takes_the_settings_back_and_leaves_it_stopped() {
+    void failed_first_start_rolls_back_the_settings_and_stops_the_engine() {
         PlayedEngine engine = new PlayedEngine().failsToStart("level=fatal msg=\"unknown log driver\"");
         engine.host.answers("apt install", () -> {
             engine.binary("20.10.24+dfsg1");

@@ -31,7 +31,7 @@ class PreloadImagesTest {
     private String id = "";
 
     @BeforeEach
-    void an_archive_and_an_engine_that_loads_it() throws Exception {
+    void createArchiveAndStubDockerLoad() throws Exception {
         id = SmallArchive.write(folder.resolve("web.tar"), "web:1", "hello");
         engine.host.answers(PresentImages.COMMAND, 0, "sha256:0 other:1\n");
         engine.host.answers("docker load", () -> {
@@ -69,7 +69,7 @@ class PreloadImagesTest {
     }
 
     @Test
-    void one_whose_images_are_there_is_not_copied() throws Exception {
+    void skips_an_archive_whose_images_are_present() throws Exception {
         engine.host.answers(PresentImages.COMMAND, 0, id + " web:1\n");
 
         FakeHostContext world = preload("web.tar");
@@ -79,7 +79,7 @@ class PreloadImagesTest {
     }
 
     @Test
-    void what_the_engine_says_when_it_cannot_is_told_with_host_and_file() {
+    void reports_a_load_error_with_host_and_file() {
         engine.host.answers("docker load", 1, "write /layer.tar: no space left on device\n");
 
         assertThatThrownBy(() -> preload("web.tar"))
@@ -91,14 +91,14 @@ class PreloadImagesTest {
     }
 
     @Test
-    void a_file_that_is_missing_is_named() {
+    void names_a_missing_file() {
         assertThatThrownBy(() -> preload("gone.tar"))
                 .isInstanceOf(UserError.class)
                 .hasMessage("alpha: cannot preload " + folder.resolve("gone.tar") + ": there is no such file");
     }
 
     @Test
-    void an_image_counts_only_under_every_one_of_its_tags_and_with_its_content() {
+    void image_is_present_only_if_all_its_tags_have_the_right_id() {
         ImageArchive archive = new ImageArchive(List.of(new ImageArchive.Image(List.of("a:1", "a:2"), "sha256:1")));
 
         assertThat(PresentImages.parse("sha256:1 a:1\nsha256:1 a:2\n", false).all(archive))
@@ -111,7 +111,7 @@ class PreloadImagesTest {
     }
 
     @Test
-    void in_containerds_store_images_have_other_ids_and_their_tags_must_do() {
+    void compares_only_tags_in_the_containerd_store() {
         ImageArchive archive = new ImageArchive(List.of(new ImageArchive.Image(List.of("a:1"), "sha256:1")));
 
         assertThat(PresentImages.parse("sha256:9 a:1\n", true).all(archive)).isTrue();

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of an engine that does not work in another version. */
+/** Tests the rollback of an engine that does not work after a version change. */
 class PreviousEngineTest {
 
     private static final String OLD = "19.03.1+dfsg1";
@@ -29,25 +29,25 @@ class PreviousEngineTest {
     private static final Entries ROLLBACK = STOP.with("on_failure", Values.text("rollback"));
 
     @Test
-    void it_stays_as_it_is_where_nobody_asks_for_more() {
+    void does_not_roll_back_by_default() {
         PlayedEngine engine = upgraded();
         breaks(engine);
 
         assertThatThrownBy(() -> install(engine, STOP, ""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("alpha: Docker Engine does not run", "no such device");
+                .hasMessageContainingAll("alpha: Docker Engine is not running correctly", "no such device");
         assertThat(engine.host.changes()).noneMatch(line -> line.contains("docker.io=" + OLD));
     }
 
     @Test
-    void it_is_taken_back_where_that_is_asked_for_and_the_failure_is_told() {
+    void rolls_back_if_configured_and_reports_the_failure() {
         PlayedEngine engine = upgraded();
         breaks(engine);
 
         assertThatThrownBy(() -> install(engine, ROLLBACK, ""))
                 .isInstanceOf(UserError.class)
                 .hasMessageContainingAll(
-                        "alpha: Docker Engine does not run",
+                        "alpha: Docker Engine is not running correctly",
                         "no such device",
                         "It was taken back to Docker Engine " + OLD + ", which runs",
                         "run skep apply");
@@ -55,7 +55,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void where_a_node_follows_it_tells_of_it_instead() throws Exception {
+    void leaves_the_failure_to_the_node_steps_if_a_node_follows() throws Exception {
         PlayedEngine engine = upgraded();
         breaks(engine);
 
@@ -68,7 +68,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void it_is_taken_back_by_a_run_that_finds_the_packages_of_the_new_one_there() {
+    void rolls_back_if_the_new_packages_are_already_installed() {
         PlayedEngine engine = upgraded();
         breaks(engine);
         engine.binary(NEW).stopped();
@@ -80,7 +80,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void an_engine_that_lost_its_swarm_before_the_run_that_goes_on_is_taken_back() throws Exception {
+    void resumed_run_rolls_back_an_engine_that_dropped_out_of_its_swarm() throws Exception {
         PlayedEngine engine = upgraded().inSwarm("error").binary(NEW).restarted();
         engine.host.answers(EngineService.RESTART.line(), () -> {
             engine.restarted().inSwarm("active");
@@ -95,7 +95,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void a_script_is_asked_for_the_version_before() {
+    void runs_the_install_script_with_the_previous_version() {
         PlayedEngine engine = upgraded();
         breaks(engine);
         Entries script = ROLLBACK.with("source", Values.text("script"))
@@ -113,7 +113,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void a_version_that_is_no_longer_offered_is_named() {
+    void reports_that_the_previous_version_is_no_longer_available() {
         PlayedEngine engine = upgraded();
         engine.host.answers(
                 "apt-cache madison", 0, " docker.io | 20.10.24+dfsg1-1+b3 | http://m bookworm/main amd64 Packages\n");
@@ -125,7 +125,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void an_engine_that_does_not_come_back_into_its_swarm_does_not_work() {
+    void rolls_back_an_engine_that_does_not_rejoin_its_swarm() {
         PlayedEngine engine = upgraded().inSwarm();
         engine.host.answers(EngineService.RESTART.line(), () -> {
             engine.restarted().inSwarm(engine.running().equals(OLD) ? "active" : "error");
@@ -139,7 +139,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void word_of_an_earlier_failure_is_taken_back_once_the_engine_works() {
+    void clears_an_earlier_rollback_reason_once_the_engine_works() {
         Entries earlier = Entries.of(Map.of("held_back", Values.text("broken")));
 
         assertThat(EngineOutputs.settled(Entries.NONE, earlier))
@@ -148,7 +148,7 @@ class PreviousEngineTest {
     }
 
     @Test
-    void the_version_before_is_seen_until_the_recorded_one_is_there() {
+    void reports_the_previous_version_until_the_stored_version_is_installed() {
         EngineStatus dead = new EngineStatus(true, NEW, false, false, Optional.empty());
         Entries recorded = Entries.of(Map.of("version", Values.text(OLD)));
         Entries former = Entries.of(Map.of("former_version", Values.text(OLD)));
@@ -159,7 +159,7 @@ class PreviousEngineTest {
         assertThat(EngineOutputs.seen(Entries.NONE, Entries.NONE, dead)).isEqualTo(Entries.NONE);
     }
 
-    /** An old engine that runs, and an archive that has the new one too. */
+    /** Returns an engine that runs the old version, with a repository that also offers the new one. */
     private static PlayedEngine upgraded() {
         PlayedEngine engine = PlayedEngine.runs(OLD);
         engine.host.answers(
@@ -178,7 +178,7 @@ class PreviousEngineTest {
         return engine;
     }
 
-    /** The new one does not start. */
+    /** Makes the new version fail to start. */
     private static void breaks(PlayedEngine engine) {
         engine.failsToStart("level=fatal msg=\"no such device\"");
         engine.host.answers(EngineService.RESTART.line(), () -> engine.startsOnly(OLD));

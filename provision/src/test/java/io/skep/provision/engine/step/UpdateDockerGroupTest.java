@@ -28,29 +28,29 @@ class UpdateDockerGroupTest {
     private final FakeHostContext world = new FakeHostContext(Path.of("/nowhere")).host("alpha", engine.host);
 
     @BeforeEach
-    void some_use_it_already() {
+    void stubExistingMembers() {
         engine.host.answers(DockerGroup.READING, 0, "docker:x:999:bob,carol,zoe\n");
     }
 
     @Test
-    void those_who_are_asked_for_are_let_in_and_only_those_who_were_must_leave() throws Exception {
+    void adds_configured_users_and_removes_only_previously_configured_ones() throws Exception {
         new UpdateDockerGroup(ENGINE, users("ann", "bob"), users("bob", "carol")).run(world);
 
         assertThat(engine.host.changes()).containsExactly("gpasswd -a ann docker", "gpasswd -d carol docker");
     }
 
     @Test
-    void a_user_whom_the_host_does_not_know_is_named_and_nobody_is_let_in() {
+    void names_an_unknown_user_and_adds_no_users() {
         engine.host.answers(DockerGroup.knowing("eve"), 2, "");
 
         assertThatThrownBy(() -> new UpdateDockerGroup(ENGINE, users("ann", "eve"), Entries.NONE).run(world))
                 .isInstanceOf(UserError.class)
-                .hasMessageStartingWith("alpha: there is no user eve, who is to use docker.");
+                .hasMessageStartingWith("alpha: cannot add eve to the docker group: no such user.");
         assertThat(engine.host.changes()).isEmpty();
     }
 
     @Test
-    void members_whom_nobody_asked_for_are_not_seen() throws Exception {
+    void does_not_observe_unmanaged_members() throws Exception {
         RefreshTarget target = new RefreshTarget(ENGINE, Optional.of(users("ann", "bob")), Optional.of(users("carol")), Entries.NONE);
 
         assertThat(new EngineType().look(world, target))
@@ -61,14 +61,14 @@ class UpdateDockerGroupTest {
     }
 
     @Test
-    void who_was_let_in_leaves_with_the_engines_settings() throws Exception {
+    void unconfigure_removes_the_managed_users() throws Exception {
         new UnconfigureEngine(ENGINE, users("carol")).run(world);
 
         assertThat(engine.host.changes()).contains("gpasswd -d carol docker");
     }
 
     @Test
-    void alpine_has_programs_of_its_own_for_it() {
+    void uses_busybox_commands_on_alpine() {
         HostFacts alpine = HostFacts.parse("system=alpine\npackages=apk\n");
 
         assertThat(DockerGroup.adding("ann", alpine).line()).isEqualTo("addgroup ann docker");
