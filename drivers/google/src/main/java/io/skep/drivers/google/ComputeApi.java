@@ -10,31 +10,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compute Engine, as far as hosts need it, in one project. Every act is waited for, and asked for again where its answer was lost, without being done
- * twice. Safe for several threads.
+ * The Compute Engine calls that hosts need, for one project. Every mutating call waits for its operation to finish. If
+ * a response is lost, the request is retried without being executed twice.
+ *
+ * <p>Thread-safe.
  */
 interface ComputeApi {
 
     String project();
 
-    /** The instances of all zones that fit a filter; never fewer because a zone does not answer. */
+    /** Returns the instances in all zones that match the filter. An unreachable zone never causes a partial result. */
     List<Instance> instances(String filter) throws RemoteException;
 
     Optional<Instance> instance(String zone, String name) throws RemoteException;
 
-    /** The project's firewall rules. */
+    /** Returns the project's firewall rules. */
     List<Firewall> firewalls() throws RemoteException;
 
-    /** What an instance has told of itself under {@code skep/}; empty where it has not yet. */
+    /**
+     * Returns the guest attributes that the instance has published under {@code skep/}, or an empty map if it has
+     * published none yet.
+     */
     Map<String, String> told(Instance instance) throws RemoteException;
 
-    /** Makes an instance; gives false where its name is taken. */
+    /** Creates an instance. Returns false if its name is already in use. */
     boolean insert(String zone, Instance instance) throws RemoteException;
 
-    /** Shuts one down that runs. */
+    /** Stops a running instance. */
     void stop(Instance instance) throws RemoteException;
 
-    /** Starts one that was stopped, or resumes one that was suspended. */
+    /** Starts a stopped instance, or resumes a suspended one. */
     void start(Instance instance) throws RemoteException;
 
     void change(Instance instance, Metadata metadata) throws RemoteException;
@@ -43,12 +48,12 @@ interface ComputeApi {
 
     void change(Instance instance, Map<String, String> labels) throws RemoteException;
 
-    /** Removes an instance with its disks; one that is gone already is success. */
+    /** Deletes an instance and its disks. Succeeds if the instance no longer exists. */
     void delete(Instance instance) throws RemoteException;
 
-    /** Makes a rule; one of its name is left as it is. */
+    /** Creates a firewall rule. An existing rule with the same name is left unchanged. */
     void insert(Firewall rule) throws RemoteException;
 
-    /** Removes a rule; one that is gone already is success. */
+    /** Deletes a firewall rule. Succeeds if the rule no longer exists. */
     void delete(Firewall rule) throws RemoteException;
 }

@@ -3,13 +3,13 @@ package io.skep.drivers.google;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
-/** Gives access to projects. */
+/** Creates {@link ComputeApi} clients for Google Cloud projects. */
 interface ComputeApiFactory {
 
     /**
-     * A project as the user's own credentials see it.
+     * Returns a client for the project that authenticates with the user's credentials.
      *
-     * @param endpoint where Compute Engine answers instead of Google; nobody logs in there
+     * @param endpoint the URL of a Compute Engine emulator to use instead of Google; no credentials are sent to it
      */
     ComputeApi of(String project, Optional<String> endpoint) throws RemoteException;
 }

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks Google and waits for what it does. A request whose answer is lost is sent again under the same id, by which Google knows that it has done it
- * already.
+ * Sends requests to Compute Engine, retries transient failures and waits for the resulting operations. A request whose
+ * response is lost is resent with the same request ID, so Google does not execute it twice.
  */
 final class ComputeRequests {
 
@@ -33,7 +33,7 @@ final class ComputeRequests {
         this.pace = pace;
     }
 
-    /** A question, asked again while Google is busy or out of reach. */
+    /** Sends a request, retrying with exponential backoff while Google is overloaded or unreachable. */
     <T> T ask(String what, Supplier<T> question) throws RemoteException {
         for (int tries = 1; true; tries++) {
             try {
@@ -47,7 +47,7 @@ final class ComputeRequests {
         }
     }
 
-    /** A question after one thing; empty where there is no such thing. */
+    /** Reads a single resource. Returns empty if it does not exist. */
     <T> Optional<T> find(String what, Supplier<T> question) throws RemoteException {
         return ask(what, () -> {
             try {
@@ -61,12 +61,12 @@ final class ComputeRequests {
         });
     }
 
-    /** An act that makes something; false where its name is taken. */
+    /** Runs an operation that creates a resource. Returns false if the name is already in use. */
     boolean make(String what, Function<String, Operation> request) throws RemoteException {
         return actUnless(GoogleErrors.CONFLICT, "RESOURCE_ALREADY_EXISTS", what, request);
     }
 
-    /** An act that removes something, which may be gone already. */
+    /** Runs an operation that deletes a resource. Succeeds if the resource no longer exists. */
     void remove(String what, Function<String, Operation> request) throws RemoteException {
         actUnless(GoogleErrors.NOT_FOUND, "RESOURCE_NOT_FOUND", what, request);
     }
@@ -75,7 +75,10 @@ final class ComputeRequests {
         actUnless(0, "", what, request);
     }
 
-    /** Asks under one id and waits for the end; false where Google says by that status or word that there is nothing to do. */
+    /**
+     * Sends the request under a single request ID and waits for its operation to finish. Returns false if Google
+     * responds with the given HTTP status or error code, which means that there was nothing to do.
+     */
     private boolean actUnless(int status, String word, String what, Function<String, Operation> request)
             throws RemoteException {
         String id = UUID.randomUUID().toString();
@@ -121,7 +124,7 @@ final class ComputeRequests {
             pace.pause(duration);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw RemoteException.stillOpen(what + " was not waited for any longer", stopped);
+            throw RemoteException.stillOpen(what + " was interrupted before skep learned the result", stopped);
         }
     }
 }

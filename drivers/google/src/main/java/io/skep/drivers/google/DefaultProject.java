@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The project where none is written: that of the environment, else that of the credentials file. */
+/**
+ * Determines the project to use when the topology sets none. Environment variables take precedence over the credentials
+ * file.
+ */
 record DefaultProject(Map<String, String> environment) {
 
     private static final List<String> VARIABLES =
@@ -28,13 +31,16 @@ record DefaultProject(Map<String, String> environment) {
         return ofCredentials();
     }
 
-    /** The project, or a message with what to write. */
+    /**
+     * Returns the default project.
+     *
+     * @throws UserError if there is none; the message explains how to set one
+     */
     String need() {
-        return find().orElseThrow(() -> new UserError("No project is known. Write project = \"my-project\", or type:"
-                + " export GOOGLE_CLOUD_PROJECT=my-project"));
+        return find().orElseThrow(() -> new UserError("No Google Cloud project is set. Add project = \"my-project\" to the driver block, or run" + " `export GOOGLE_CLOUD_PROJECT=my-project`."));
     }
 
-    /** Only the project's id is taken out of the file. */
+    /** Reads the project ID, and nothing else, from the credentials file. */
     private Optional<String> ofCredentials() {
         Path file = file();
         if (!Files.isRegularFile(file)) {
@@ -44,7 +50,7 @@ record DefaultProject(Map<String, String> environment) {
             Matcher project = IN_FILE.matcher(Files.readString(file));
             return project.find() ? Optional.of(project.group(1)) : Optional.empty();
         } catch (IOException unreadable) {
-            throw new UserError("Cannot read Google's credentials file " + file + ": " + unreadable.getMessage());
+            throw new UserError("Cannot read the Google credentials file " + file + ": " + unreadable.getMessage());
         }
     }
 

@@ -10,14 +10,18 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The firewall rules that a host needs. A rule counts for the instances that bear its name as a network tag, and its name is made of what it
- * says: hosts with the same openings share one rule, and a changed opening is another rule.
+ * Builds the firewall rules that a host needs. A rule applies to the instances that have its name as a network tag. The
+ * name is derived from the rule's content, so hosts that allow the same traffic share a rule, and changing the allowed
+ * traffic produces a different rule.
  */
 final class FirewallRules {
 
     private static final String EVERYBODY = "0.0.0.0/0";
 
-    /** After whatever people wrote (1000 where they did not say), before the open rules of Google's default network (65534). */
+    /**
+     * Ranks below the user's own rules (1000 by default) and above the permissive rules of Google's default network
+     * (65534).
+     */
     private static final int LATE = 65_000;
 
     private final Ownership owner;
@@ -42,7 +46,7 @@ final class FirewallRules {
         return List.copyOf(needed.rules);
     }
 
-    /** How a rule says whose it is: rules have no labels. */
+    /** Returns the description that identifies a rule's owner. Firewall rules do not support labels. */
     static String mark(Ownership owner) {
         return "Made by skep for topology \"" + owner.topology() + "\" with lineage " + owner.lineage();
     }
@@ -56,7 +60,10 @@ final class FirewallRules {
                         .addDenied(Denied.newBuilder().setIPProtocol("all")));
     }
 
-    /** SSH too, for hosts that are reached through another one; ICMP, so that the size of packets can be found out. */
+    /**
+     * Allows swarm traffic between the hosts of the topology. Also allows SSH, for hosts behind a jump host, and ICMP,
+     * for path MTU discovery.
+     */
     private void betweenMembers() {
         Firewall.Builder rule = Firewall.newBuilder()
                 .addAllowed(allowed("tcp", List.of("22", "2377", "7946")))

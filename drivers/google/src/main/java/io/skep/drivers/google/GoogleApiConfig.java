@@ -19,10 +19,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Where Google's clients ask, and as whom. They ask once; {@link ComputeRequests} tries again. */
+/**
+ * The endpoint and credentials for Google's SDK clients. The clients send each request once; {@link ComputeRequests}
+ * handles retries.
+ */
 record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoint, Pace pace) {
 
-    // Those that the client makes for itself would keep the process from ending.
+    // The client's default threads would keep the JVM from exiting.
     private static final ExecutorService THREADS = Executors.newVirtualThreadPerTaskExecutor();
 
     ComputeApi open(String project) throws IOException {
@@ -58,9 +61,10 @@ record GoogleApiConfig(CredentialsProvider credentials, Optional<String> endpoin
                 .setTransportChannelProvider(transport.setExecutor(THREADS).build());
     }
 
-    @SuppressWarnings("NullAway") // Google's type for a function without a result
+    @SuppressWarnings("NullAway") // The SDK expects a function that returns Void.
     private static Void once(UnaryCallSettings.Builder<?, ?> call) {
-        // For a limit of its own the client starts a thread that never ends; that of the connection, 20 seconds, stays.
+        // A call timeout makes the client start a thread that never ends. The connection's 20-second timeout still
+        // applies.
         call.setSimpleTimeoutNoRetriesDuration(Duration.ZERO);
         return null;
     }

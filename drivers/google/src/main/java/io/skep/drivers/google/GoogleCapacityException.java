@@ -3,21 +3,28 @@ package io.skep.drivers.google;
 import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.RemoteException;
 
-/** Google refused something because a quota or a zone has no more of it. */
+/** Thrown when Google rejects a request because a quota is exceeded or a zone is out of capacity. */
 final class GoogleCapacityException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final String word;
     private final String said;
 
-    /** @param word Google's own for the reason: {@code QUOTA_EXCEEDED} */
+    /**
+     * Creates an exception from Google's error.
+     *
+     * @param word Google's error code, such as {@code QUOTA_EXCEEDED}
+     */
     GoogleCapacityException(String word, String said, String message) {
         super(message, false);
         this.word = word;
         this.said = said;
     }
 
-    /** The same for who asked for a machine. A quota is the region's, for want of machines the zone counts. */
+    /**
+     * Describes this failure for a caller that requested a machine. A quota error is reported for the region, and a
+     * lack of capacity for the zone.
+     */
     CapacityShortage shortage(String project, String zone, String machine) {
         return GoogleErrors.QUOTA.contains(word)
                 ? new CapacityShortage(
@@ -25,9 +32,8 @@ final class GoogleCapacityException extends RemoteException {
                         zone.replaceFirst("-[a-z]+$", ""),
                         word,
                         said,
-                        "Ask for more on the page \"Quotas\" of project " + project
-                                + ", take zones of another region, or destroy what is not needed.")
+                        "Request an increase on the \"Quotas\" page of project " + project + ", use zones in another region, or destroy resources that you no longer need.")
                 : new CapacityShortage(
-                        machine, zone, word, said, "Write other zones or another machine_type, or apply again later.");
+                        machine, zone, word, said, "Choose other zones or another machine_type, or run `skep apply` again later.");
     }
 }

@@ -20,15 +20,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts are instances of Google Compute Engine. Google's client is loaded when a host is first looked for: what a topology is read with works
- * without it.
+ * Provisions hosts as Google Compute Engine instances. The Google SDK is not loaded until the first host lookup, so the
+ * methods used to load a topology work without it.
  */
 public final class GoogleDriver implements Driver, PowerControl {
 
     private final Supplier<GoogleHosts> opening;
     private @Nullable GoogleHosts hosts;
 
-    /** The driver with the user's own credentials. */
+    /** Creates a driver that uses the user's credentials. */
     public GoogleDriver() {
         this(() -> new GoogleHosts(new SdkComputeApiFactory(Pace.real()), System.getenv(), Pace.real()));
     }
@@ -71,7 +71,10 @@ public final class GoogleDriver implements Driver, PowerControl {
         return GoogleSettingsValidator.of(settings);
     }
 
-    /** The project becomes part of the plan and the state: another shell must not look for the host elsewhere. */
+    /**
+     * Adds the default project to the settings so that it is stored in the plan and the state. Otherwise a run in a
+     * different environment could look for the host in another project.
+     */
     @Override
     public Entries completed(Entries settings, Beside beside) {
         return settings.get("project") instanceof Value.Nothing
@@ -89,7 +92,10 @@ public final class GoogleDriver implements Driver, PowerControl {
         return hosts().remains(site);
     }
 
-    /** Without a project in the environment nobody here works with Google. */
+    /**
+     * Lists the topology's hosts in the default project. If the environment sets no project, the user is assumed not to
+     * use Google Cloud and the driver is unavailable.
+     */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         return hosts().ours(site);

@@ -11,7 +11,10 @@ import com.google.gson.JsonParser;
 import io.skep.plans.remote.RemoteException;
 import java.util.Set;
 
-/** What Google refuses, in words for people: what failed, why as Google says it, and what to type where that is known. */
+/**
+ * Converts Compute Engine errors into messages for the user. Each message says what failed, gives Google's explanation
+ * and, if the fix is known, says what to do next.
+ */
 final class GoogleErrors {
 
     static final int NOT_FOUND = 404;
@@ -27,17 +30,17 @@ final class GoogleErrors {
     private static final Set<String> EXHAUSTED =
             Set.of("ZONE_RESOURCE_POOL_EXHAUSTED", "ZONE_RESOURCE_POOL_EXHAUSTED_WITH_DETAILS");
 
-    /** Google's answer: HTTP status, its word for the reason, its sentence. */
+    /** An error response from Google: the HTTP status, the reason code and the message. */
     private record Refusal(int status, String reason, String sentence) {}
 
     private GoogleErrors() {}
 
-    /** The HTTP status of an answer; 0 where there was none. */
+    /** Returns the HTTP status of the response, or 0 if there was no response. */
     static int status(ApiException failed) {
         return failed.getCause() instanceof HttpResponseException answer ? answer.getStatusCode() : 0;
     }
 
-    /** Whether the same request may succeed in a moment: no answer came, or one that says that Google is busy. */
+    /** Returns whether a retry may succeed, because there was no response or Google reported a temporary condition. */
     static boolean passing(ApiException failed) {
         int status = status(failed);
         return status == 0
@@ -48,10 +51,10 @@ final class GoogleErrors {
     static RemoteException of(String what, String project, ApiException failed) {
         if (status(failed) == 0) {
             String why = String.valueOf(failed.getMessage());
-            return new RemoteException(what + " failed: Compute Engine does not answer (" + why + ")", true, failed);
+            return new RemoteException(what + " failed: Compute Engine did not respond (" + why + ")", true, failed);
         }
         Refusal refusal = refusal(failed);
-        // Without its cause: that one quotes the request, which may hold a host key.
+        // Omit the cause: it quotes the request, which may contain a private host key.
         return refused(what, project, refusal, passing(failed));
     }
 
@@ -71,18 +74,17 @@ final class GoogleErrors {
     private static String advice(String project, Refusal refusal) {
         return switch (refusal.reason()) {
             case "accessNotConfigured", "SERVICE_DISABLED" ->
-                " Type: gcloud services enable compute.googleapis.com --project " + project;
+                " Run `gcloud services enable compute.googleapis.com --project " + project + "`.";
             case "quotaExceeded", "QUOTA_EXCEEDED" ->
-                " Ask for more on the page \"Quotas\" of project " + project + ", or take another region.";
+                " Request an increase on the \"Quotas\" page of project " + project + ", or use another region.";
             case "ZONE_RESOURCE_POOL_EXHAUSTED", "ZONE_RESOURCE_POOL_EXHAUSTED_WITH_DETAILS" ->
-                " Take another zone or machine_type, or try again later.";
+                " Choose another zone or machine_type, or try again later.";
             case "rateLimitExceeded", "RATE_LIMIT_EXCEEDED" -> " Try again in a minute.";
             default ->
                 switch (refusal.status()) {
-                    case 401 -> " Type: gcloud auth application-default login";
+                    case 401 -> " Run `gcloud auth application-default login`.";
                     case 403 ->
-                        " The credentials need the role Compute Admin (roles/compute.admin) in project " + project
-                                + ", and Service Account User where a service_account is set.";
+                        " The credentials need the Compute Admin role (roles/compute.admin) in project " + project + ". If service_account is set, they also need the Service Account User role.";
                     default -> "";
                 };
         };

@@ -20,7 +20,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** How hosts are found, made and destroyed on Compute Engine. The firewall rules of a topology come before its instances and go after them. */
+/**
+ * Finds, creates and destroys hosts on Compute Engine. A topology's firewall rules are created before its instances and
+ * deleted after them.
+ */
 final class GoogleHosts {
 
     static final String DRIVER = "google";
@@ -28,7 +31,7 @@ final class GoogleHosts {
     private final ComputeApiFactory clouds;
     private final Map<String, String> environment;
     private final Pace pace;
-    // Shared by all who make hosts; alone for the one who removes rules that no host needs.
+    // Host creation holds the read lock. Deleting unused firewall rules takes the write lock.
     private final Map<Ownership, ReadWriteLock> gates = new ConcurrentHashMap<>();
 
     GoogleHosts(ComputeApiFactory clouds, Map<String, String> environment, Pace pace) {
@@ -40,7 +43,7 @@ final class GoogleHosts {
     Optional<Found> find(Site site, HostTag tag) throws RemoteException {
         GoogleSettings settings = new GoogleSettings(site.settings());
         if (settings.open("project")) {
-            return Optional.empty(); // nothing can be in a project that is not known yet
+            return Optional.empty(); // The project is not known yet, so the host cannot exist.
         }
         TopologyInstances fleet = fleet(site);
         Optional<Instance> instance = fleet.instance(tag);
@@ -66,7 +69,7 @@ final class GoogleHosts {
     List<Tagged> ours(Site site) throws RemoteException {
         String project = new DefaultProject(environment)
                 .find()
-                .orElseThrow(() -> new DriverUnavailableException("no Google project is named in the environment"));
+                .orElseThrow(() -> new DriverUnavailableException("no Google Cloud project is set in the environment"));
         ComputeApi cloud = listing(project);
         List<Tagged> ours = new ArrayList<>();
         for (Instance instance : cloud.instances(GoogleLabels.filter(site.owner().topology()))) {
@@ -105,7 +108,7 @@ final class GoogleHosts {
         creation.finish();
         return find(site, tag)
                 .orElseThrow(() -> new RemoteException(
-                        "The instance of host " + tag.name() + " was removed while it was made", true));
+                        "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
     }
 
     void start(Site site, HostTag tag) throws RemoteException, InterruptedException {
@@ -125,7 +128,10 @@ final class GoogleHosts {
         tidy(fleet, site, new GoogleSettings(site.settings()).firewall());
     }
 
-    /** Removes what no host needs any more; who makes no rules may not even be allowed to see them. */
+    /**
+     * Deletes what no host needs any longer: unused firewall rules and, after the last instance, the SSH key. Rules are
+     * skipped unless requested, because a user who has skep create none may not have permission to list them.
+     */
     private void tidy(TopologyInstances fleet, Site site, boolean rules) throws RemoteException, InterruptedException {
         Lock alone = gate(fleet).writeLock();
         alone.lockInterruptibly();

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What marks an instance as a host of a topology. Labels, by which Google lists instances, take few characters; the whole texts stand in the
- * instance's metadata, and only these count.
+ * The labels and metadata that identify an instance as a host of a topology. Google can filter instances by label, but
+ * labels allow only a few characters. The full values are therefore stored in the instance's metadata, which is
+ * authoritative.
  */
 final class GoogleLabels {
 
-    /** Labels and metadata of this beginning are skep's own. */
+    /** The prefix of the label and metadata keys that are reserved for skep. */
     static final String PREFIX = "skep-";
 
     private static final String TOPOLOGY = PREFIX + "topology";
@@ -42,12 +43,12 @@ final class GoogleLabels {
                 NAME, tag.name());
     }
 
-    /** Google's filter for the instances of a topology, of any lineage. */
+    /** Returns the list filter that matches the instances of a topology, regardless of lineage. */
     static String filter(String topology) {
         return equal(TOPOLOGY, topology);
     }
 
-    /** Google's filter for a host's instance, of any lineage. */
+    /** Returns the list filter that matches a host's instance, regardless of lineage. */
     static String filter(HostTag tag) {
         return filter(tag.owner().topology()) + " "
                 + equal(ADDRESS, tag.address().toString());
@@ -57,7 +58,7 @@ final class GoogleLabels {
         return "(labels." + label + " = \"" + GoogleNames.label(text) + "\")";
     }
 
-    /** What an instance's marks say, where it bears them all. */
+    /** Reads the host tag from an instance's metadata. Returns empty if a key is missing or a value is invalid. */
     static Optional<HostTag> of(Instance instance) {
         Map<String, String> texts = metadata(instance);
         if (!texts.keySet().containsAll(ALL)) {
@@ -80,12 +81,12 @@ final class GoogleLabels {
         return texts;
     }
 
-    /** Whose an instance seems to be, for people. */
+    /** Describes the apparent owner of an instance, for use in error messages. */
     static String whose(Instance instance) {
         return of(instance)
                 .map(tag -> "it belongs to " + tag.address() + " of topology \""
                         + tag.owner().topology() + "\" with lineage "
                         + tag.owner().lineage())
-                .orElse("skep did not make it");
+                .orElse("skep did not create it");
     }
 }

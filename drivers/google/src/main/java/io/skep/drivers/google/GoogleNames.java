@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * Any text within Google's narrow alphabets. A text that fits stays as it is; of any other the readable part is kept, and a digest after it keeps
- * different texts apart.
+ * Converts arbitrary text into valid Compute Engine names and label values. Valid text is returned unchanged. Other
+ * text is reduced to a readable prefix followed by a digest, which keeps different inputs distinct.
  */
 final class GoogleNames {
 
@@ -18,26 +18,29 @@ final class GoogleNames {
 
     private GoogleNames() {}
 
-    /** The name of a host's instance. */
+    /** Returns the name of a host's instance. */
     static String of(HostTag tag) {
         return name(tag.owner().topology() + "-" + tag.name());
     }
 
-    /** A resource's name: RFC 1035's label. */
+    /** Converts text into a resource name, which must be an RFC 1035 label. */
     static String name(String text) {
         return text.length() <= LONGEST && text.matches("[a-z](?:[-a-z0-9]*[a-z0-9])?")
                 ? text
                 : readable(text, LONGEST - DIGEST - 1) + "-" + digest(text);
     }
 
-    /** A label's value. */
+    /** Converts text into a label value. */
     static String label(String text) {
         return text.length() <= LONGEST && text.matches("[-_a-z0-9]*")
                 ? text
                 : readable(text, LONGEST - DIGEST - 1) + "-" + digest(text);
     }
 
-    /** At most so many characters that tell people which text it was; begins with a letter and ends with none but letters and digits. */
+    /**
+     * Returns a recognizable abbreviation of the text with at most {@code length} characters. It starts with a letter
+     * and ends with a letter or digit.
+     */
     static String readable(String text, int length) {
         String plain =
                 text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^[^a-z]+", "");
@@ -45,13 +48,13 @@ final class GoogleNames {
         return cut.isEmpty() ? "x" : cut;
     }
 
-    /** Ten hexadecimal digits that stand for a text. */
+    /** Returns the first ten hexadecimal digits of the text's SHA-256 hash. */
     static String digest(String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash).substring(0, DIGEST);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
+            throw new IllegalStateException("this JVM does not support SHA-256", missing);
         }
     }
 }

@@ -7,9 +7,9 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Values;
 
-/** What may be written in {@code driver "google" {}}; {@link GoogleSettings} reads it. */
+/** The schema of the {@code driver "google" {}} block. {@link GoogleSettings} reads the values. */
 final class GoogleSchema {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String FLAGS = """
             project               project
             zone                  zone

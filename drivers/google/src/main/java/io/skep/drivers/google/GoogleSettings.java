@@ -9,14 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** What was written for a host, with what counts where nothing was; {@link GoogleSchema} tells what each means. */
+/**
+ * Typed access to a host's driver settings, with defaults for those that are not set. {@link GoogleSchema} describes
+ * each setting.
+ */
 record GoogleSettings(Entries written) {
 
     static final String MACHINE_TYPE = "e2-medium";
 
     private static final long GIBIBYTE = 1L << 30;
 
-    /** Whether it waits for something that does not exist yet. */
+    /**
+     * Returns whether the setting's value is not known yet because it depends on a resource that does not exist yet.
+     */
     boolean open(String name) {
         return !OpaqueValues.origins(List.of(written.get(name))).isEmpty();
     }
@@ -33,12 +38,15 @@ record GoogleSettings(Entries written) {
         return Values.boolOf(written, name).orElse(false);
     }
 
-    /** A size in Google's GB, which are GiB; begun ones count. */
+    /** Returns a size setting in Google's GB, which are GiB, rounded up. */
     Optional<Long> gigabytes(String name) {
         return Values.longOf(written, name).map(bytes -> Math.ceilDiv(bytes, GIBIBYTE));
     }
 
-    /** The zone of a host of that name: hosts that end in numbers take turns, others go by their name. Empty where it is not known yet. */
+    /**
+     * Returns the zone for the named host, or empty if it is not known yet. Hosts whose names end in a number are
+     * assigned to the zones round-robin; other hosts are assigned by a hash of the name.
+     */
     Optional<String> zone(String host) {
         Optional<String> fixed = text("zone");
         List<String> zones = texts("zones");
@@ -52,7 +60,7 @@ record GoogleSettings(Entries written) {
         return Optional.of(zones.get((int) (turn % zones.size())));
     }
 
-    /** {@code europe-west1} of {@code europe-west1-b}. */
+    /** Returns the region of a zone, such as {@code europe-west1} for {@code europe-west1-b}. */
     static String region(String zone) {
         return zone.replaceFirst("-[a-z]$", "");
     }
@@ -65,11 +73,11 @@ record GoogleSettings(Entries written) {
         return text("user").orElse("skep");
     }
 
-    /** The path of its image, or of the family whose newest image it gets. */
+    /** Returns the path of the image, or of the image family whose newest image is used. */
     String image() {
         String images = "projects/" + text("image_project").orElse("debian-cloud") + "/global/images/";
         return text("image")
-                // Docker Machine leaves out the first word of the path.
+                // Docker Machine omits the leading "projects/".
                 .map(image -> image.matches("[^/]+/global/images/.+") ? "projects/" + image : image)
                 .map(image -> image.contains("/") ? image : images + image)
                 .orElse(images + "family/" + text("image_family").orElse("debian-13"));
@@ -85,12 +93,12 @@ record GoogleSettings(Entries written) {
                 .map(name -> name.contains("/") ? name : "regions/" + region(zone) + "/subnetworks/" + name);
     }
 
-    /** Whether skep looks after firewall rules. */
+    /** Returns whether skep manages the firewall rules. */
     boolean firewall() {
         return Values.boolOf(written, "firewall").orElse(true);
     }
 
-    /** Whether SSH goes to its private address. */
+    /** Returns whether SSH connects to the host's private address. */
     boolean privately() {
         return is("private_only") || is("reach_privately") || text("via").isPresent();
     }

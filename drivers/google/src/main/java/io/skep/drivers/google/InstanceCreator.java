@@ -21,12 +21,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Makes one host, or whatever of it is missing or no longer as it is wanted. */
+/**
+ * Creates the instance of one host, or brings an existing instance in line with the configuration. Also starts and
+ * stops the instance.
+ */
 final class InstanceCreator {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** Google answers ten questions a minute after what an instance tells. */
+    /** Google allows ten guest attribute queries per minute for each instance. */
     private static final Duration PAUSE = Duration.ofSeconds(7);
 
     private static final Set<String> STOPPED = Set.of("STOPPED", "SUSPENDED", "TERMINATED");
@@ -48,10 +51,12 @@ final class InstanceCreator {
                 FirewallRules.of(tag.owner(), settings).stream().map(Firewall::getName).toList();
     }
 
-    /** Makes what is missing and changes what is no longer as it is wanted, except for the metadata. */
+    /**
+     * Creates what is missing and updates what differs from the configuration. The metadata is left to {@link #finish}.
+     */
     void make() throws RemoteException, InterruptedException {
         String zone = settings.zone(tag.name())
-                .orElseThrow(() -> new UserError("Host " + tag.name() + " has neither zone nor zones."));
+                .orElseThrow(() -> new UserError("Host " + tag.name() + " has no zone. Set zone or zones in its driver block."));
         Optional<Instance> there = settled(fleet.instance(tag));
         if (there.isEmpty()) {
             fleet.refuseForeign(tag, zone);
@@ -66,7 +71,7 @@ final class InstanceCreator {
         changeLabels(now());
     }
 
-    /** Starts the instance that is there, and changes nothing of it. */
+    /** Starts the existing instance without changing its configuration. */
     void start() throws RemoteException, InterruptedException {
         Instance instance = now();
         if (STOPPED.contains(instance.getStatus())) {
@@ -74,7 +79,7 @@ final class InstanceCreator {
         }
     }
 
-    /** Shuts the instance down that is there. */
+    /** Stops the existing instance. */
     void stop() throws RemoteException, InterruptedException {
         Instance instance = now();
         if (!STOPPED.contains(instance.getStatus())) {
@@ -82,14 +87,19 @@ final class InstanceCreator {
         }
     }
 
-    /** Whether the host has had other settings until now, so that a firewall rule may be needed by nobody any more. */
+    /**
+     * Returns whether the host's settings have changed, so that one of its previous firewall rules may now be unused.
+     */
     boolean leavesRules() throws RemoteException, InterruptedException {
         Entries before = before(now());
         return new GoogleSettings(before).firewall()
                 && !SettingsJson.of(before).equals(SettingsJson.of(settings.written()));
     }
 
-    /** The last act, because the metadata keeps the settings by which all others know what was wanted before. */
+    /**
+     * Updates the instance's metadata. This must be the last step, because the other steps read the previous settings
+     * from the metadata.
+     */
     void finish() throws RemoteException, InterruptedException {
         Instance instance = now();
         InstanceMetadata has = InstanceMetadata.of(instance);
@@ -100,7 +110,7 @@ final class InstanceCreator {
     }
 
     private Instance make(String zone) throws RemoteException, InterruptedException {
-        site.say("Making instance " + GoogleNames.of(tag) + " in " + zone);
+        site.say("Creating instance " + GoogleNames.of(tag) + " in " + zone);
         SshKey hostKey = SshKey.make(tag.name());
         InstanceMetadata metadata = lasting(hostKey.publicLine());
         boolean made = fleet.cloud()
@@ -114,7 +124,10 @@ final class InstanceCreator {
         return now();
     }
 
-    /** The instance once nothing is under way with it any more; empty where what was under way was its removal. */
+    /**
+     * Waits until the instance is running or stopped, and returns it. Returns empty if the instance does not exist or
+     * was being deleted.
+     */
     private Optional<Instance> settled(Optional<Instance> seen) throws RemoteException, InterruptedException {
         Instant end = pace.now().plus(LIMIT);
         Optional<Instance> instance = seen;
@@ -122,8 +135,7 @@ final class InstanceCreator {
                 && !instance.get().getStatus().equals("RUNNING")
                 && !STOPPED.contains(instance.get().getStatus())) {
             if (pace.now().isAfter(end)) {
-                throw RemoteException.stillOpen("The instance of host " + tag.name() + " has been "
-                        + instance.get().getStatus() + " for " + LIMIT.toMinutes() + " minutes");
+                throw RemoteException.stillOpen("The instance of host " + tag.name() + " is still " + instance.get().getStatus() + " after " + LIMIT.toMinutes() + " minutes");
             }
             pace.pause(PAUSE);
             instance = fleet.instance(tag);
@@ -134,17 +146,20 @@ final class InstanceCreator {
     private Instance now() throws RemoteException, InterruptedException {
         return settled(fleet.instance(tag))
                 .orElseThrow(() -> new RemoteException(
-                        "The instance of host " + tag.name() + " was removed while it was made", true));
+                        "The instance of host " + tag.name() + " was deleted while skep was creating it", true));
     }
 
-    /** Until then the instance shows a host key that nobody knows. */
+    /**
+     * Waits until the startup script reports that it has finished. Until then, the instance presents an unknown SSH
+     * host key.
+     */
     private void awaitFirstStart() throws RemoteException, InterruptedException {
         Instance instance = now();
         InstanceMetadata metadata = InstanceMetadata.of(instance);
         if (!metadata.starting()) {
             return;
         }
-        site.say("Waiting for the first start of " + instance.getName());
+        site.say("Waiting for the first boot of " + instance.getName());
         String done = metadata.text(InstanceMetadata.HOST_KEY);
         Instant end = pace.now().plus(LIMIT);
         while (!fleet.cloud()
@@ -153,11 +168,7 @@ final class InstanceCreator {
                 .equals(done)) {
             if (pace.now().isAfter(end)) {
                 throw new RemoteException(
-                        "Host " + tag.name() + " did not tell within " + LIMIT.toMinutes()
-                                + " minutes that its first start is over. What it did: gcloud compute instances"
-                                + " get-serial-port-output " + instance.getName() + " --project "
-                                + fleet.cloud().project()
-                                + ". It needs Google's guest agent, and guest attributes must be allowed.",
+                        "Host " + tag.name() + " did not report the end of its first boot within " + LIMIT.toMinutes() + " minutes. The host needs Google's guest agent, and guest attributes must be allowed." + " To see its boot log, run `gcloud compute instances get-serial-port-output " + instance.getName() + " --project " + fleet.cloud().project() + "`.",
                         true);
             }
             pace.pause(PAUSE);

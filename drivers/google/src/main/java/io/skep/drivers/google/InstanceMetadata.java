@@ -9,14 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The metadata of a host's instance: its marks, who may log in, the public half of its host key, and what the user wants there. */
+/**
+ * The metadata of a host's instance: its ownership tags, the authorized SSH key, the public host key and the user's own
+ * entries.
+ */
 record InstanceMetadata(Map<String, String> texts) {
 
     static final String HOST_KEY = GoogleLabels.PREFIX + "host-key";
     static final String USER = GoogleLabels.PREFIX + "user";
     static final String SETTINGS = GoogleLabels.PREFIX + "settings";
 
-    /** Names of what the user wants there, so that what is no longer wanted goes and what others put there stays. */
+    /**
+     * The key that lists the user's own metadata keys. It lets skep delete entries that were removed from the topology
+     * while keeping entries added outside skep.
+     */
     private static final String WRITTEN = GoogleLabels.PREFIX + "written";
 
     private static final String SSH_KEYS = "ssh-keys";
@@ -26,7 +32,7 @@ record InstanceMetadata(Map<String, String> texts) {
         return new InstanceMetadata(GoogleLabels.metadata(instance));
     }
 
-    /** What a host has for as long as it is there. */
+    /** Returns the metadata that a host keeps for its whole lifetime. */
     static InstanceMetadata lasting(HostTag tag, GoogleSettings settings, String hostKeyLine, String loginLine) {
         TreeMap<String, String> texts = new TreeMap<>(Values.textMapOf(settings.written(), "metadata"));
         texts.put(WRITTEN, String.join(",", texts.keySet()));
@@ -35,12 +41,15 @@ record InstanceMetadata(Map<String, String> texts) {
         texts.put(USER, settings.user());
         texts.put(SETTINGS, SettingsJson.of(settings.written()));
         texts.put(SSH_KEYS, settings.user() + ":" + loginLine);
-        // With OS Login, which a whole project may have on, Google's agent would not look at ssh-keys.
+        // OS Login can be enabled for a whole project, and would make Google's guest agent ignore ssh-keys.
         texts.put("enable-oslogin", "FALSE");
         return new InstanceMetadata(texts);
     }
 
-    /** This with the script of the first start and the leave to tell of its end. */
+    /**
+     * Returns a copy that has the startup script and enables guest attributes, which the script uses to report that it
+     * has finished.
+     */
     InstanceMetadata withScript(String script) {
         TreeMap<String, String> more = new TreeMap<>(texts);
         more.put(StartupScript.KEY, script);
@@ -48,12 +57,15 @@ record InstanceMetadata(Map<String, String> texts) {
         return new InstanceMetadata(more);
     }
 
-    /** Whether the first start is not over, or its script with the private host key still stands there. */
+    /**
+     * Returns whether the startup script, which contains the private host key, is still present. It is removed after
+     * the first boot has finished.
+     */
     boolean starting() {
         return texts.containsKey(StartupScript.KEY);
     }
 
-    /** This made what it shall be; what others put there stays. */
+    /** Returns a copy that is updated to the desired metadata. Entries added outside skep are kept. */
     InstanceMetadata turnedInto(InstanceMetadata wanted) {
         TreeMap<String, String> turned = new TreeMap<>(texts);
         turned.keySet().removeAll(List.of(texts.getOrDefault(WRITTEN, "").split(",")));
@@ -67,7 +79,7 @@ record InstanceMetadata(Map<String, String> texts) {
         return texts.getOrDefault(key, "");
     }
 
-    /** As Google wants it; the fingerprint says which version it takes the place of. */
+    /** Converts this metadata to the API's type. The fingerprint identifies the version that it replaces. */
     Metadata message(String fingerprint) {
         Metadata.Builder metadata = Metadata.newBuilder();
         texts.forEach(

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The instance that a host is asked for as. Its disks go when it goes. */
+/**
+ * Builds the instance resource that is sent to Compute Engine to create a host. The disks are deleted together with the
+ * instance.
+ */
 record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
 
     private static final String SCOPES = "https://www.googleapis.com/auth/";
@@ -47,7 +50,10 @@ record InstanceRequest(HostTag tag, GoogleSettings settings, String zone) {
         return labels;
     }
 
-    /** Google's agent calls the host by what stands before the first dot: its name, not the instance's. */
+    /**
+     * Returns the custom hostname, if the host's name is valid in one. Google's guest agent uses the part before the
+     * first dot, so the machine is named after the host instead of the instance.
+     */
     private Optional<String> hostname() {
         return tag.name().matches("[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?")
                 ? Optional.of(tag.name() + "." + GoogleNames.name(tag.owner().topology()) + ".internal")

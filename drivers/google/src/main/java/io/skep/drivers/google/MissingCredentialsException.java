@@ -2,7 +2,7 @@ package io.skep.drivers.google;
 
 import io.skep.plans.remote.RemoteException;
 
-/** Nobody here has logged in to Google, or what they logged in with cannot be read. */
+/** Thrown when no Google credentials are available or they cannot be read. */
 final class MissingCredentialsException extends RemoteException {
     private static final long serialVersionUID = 1L;
 

@@ -18,12 +18,12 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Optional;
 
-/** A host as its instance and the rules of its topology show it. */
+/** The observed state of a host, derived from its instance and its topology's firewall rules. */
 record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made, List<Firewall> rules) {
 
     static ObservedInstance of(TopologyInstances fleet, Site site, HostTag tag, Instance instance) throws RemoteException {
         Entries made = SettingsJson.read(InstanceMetadata.of(instance).text(InstanceMetadata.SETTINGS));
-        // Who makes no rules may not even be allowed to see them.
+        // A user who has skep create no firewall rules may not have permission to list them.
         List<Firewall> rules = new GoogleSettings(made).firewall() ? fleet.rules() : List.of();
         return new ObservedInstance(site, tag, instance, made, rules);
     }
@@ -57,7 +57,9 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made,
                 .orElse(endpoint));
     }
 
-    /** A reference leaves out its kind, except where it leads into a module. */
+    /**
+     * Converts a host reference into an address. A reference omits the resource kind unless it points into a module.
+     */
     private static String address(String reference) {
         return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
     }
@@ -74,7 +76,10 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made,
                 : "";
     }
 
-    /** Whether every rule that its settings ask for is there; somebody may have removed one. */
+    /**
+     * Returns whether every firewall rule that the host's settings require exists. A rule may have been deleted outside
+     * skep.
+     */
     private boolean letIn() {
         List<String> there = rules.stream().map(Firewall::getName).toList();
         return FirewallRules.of(tag.owner(), new GoogleSettings(made)).stream()
@@ -82,7 +87,10 @@ record ObservedInstance(Site site, HostTag tag, Instance instance, Entries made,
                 .allMatch(there::contains);
     }
 
-    /** What it was made with; its machine type is the one it has now, since people change that while an instance is stopped. */
+    /**
+     * Returns the settings stored on the instance, with its current machine type. Users can change the machine type
+     * while an instance is stopped.
+     */
     private Entries settings() {
         String type = instance.getMachineType();
         return made.get("machine_type") instanceof Value.Nothing

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Compute Engine through Google's own client, in JSON over HTTP. */
+/** Implements {@link ComputeApi} with Google's SDK, which uses JSON over HTTP. */
 record SdkComputeApi(String project, InstancesClient instances, FirewallsClient rules, ComputeRequests requests)
         implements ComputeApi {
 
@@ -50,7 +50,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
 
     @Override
     public Optional<Instance> instance(String zone, String name) throws RemoteException {
-        return requests.find("Looking for instance " + name, () -> instances.get(project, zone, name));
+        return requests.find("Reading instance " + name, () -> instances.get(project, zone, name));
     }
 
     @Override
@@ -72,7 +72,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
                 .build();
         TreeMap<String, String> told = new TreeMap<>();
         requests.find(
-                        "Asking what instance " + instance.getName() + " tells",
+                        "Reading the guest attributes of instance " + instance.getName(),
                         () -> instances.getGuestAttributes(request))
                 .ifPresent(answer -> {
                     for (GuestAttributesEntry entry : answer.getQueryValue().getItemsList()) {
@@ -86,7 +86,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     public boolean insert(String zone, Instance instance) throws RemoteException {
         try {
             return requests.make(
-                    "Making instance " + instance.getName() + " in " + zone,
+                    "Creating instance " + instance.getName() + " in " + zone,
                     id -> instances
                             .insertCallable()
                             .call(InsertInstanceRequest.newBuilder()
@@ -144,7 +144,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void change(Instance instance, Metadata metadata) throws RemoteException {
         requests.act(
-                "Changing the metadata of instance " + instance.getName(),
+                "Updating the metadata of instance " + instance.getName(),
                 id -> instances
                         .setMetadataCallable()
                         .call(SetMetadataInstanceRequest.newBuilder()
@@ -159,7 +159,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void change(Instance instance, Tags tags) throws RemoteException {
         requests.act(
-                "Changing the network tags of instance " + instance.getName(),
+                "Updating the network tags of instance " + instance.getName(),
                 id -> instances
                         .setTagsCallable()
                         .call(SetTagsInstanceRequest.newBuilder()
@@ -174,7 +174,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void change(Instance instance, Map<String, String> labels) throws RemoteException {
         requests.act(
-                "Changing the labels of instance " + instance.getName(),
+                "Updating the labels of instance " + instance.getName(),
                 id -> instances
                         .setLabelsCallable()
                         .call(SetLabelsInstanceRequest.newBuilder()
@@ -191,7 +191,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void delete(Instance instance) throws RemoteException {
         requests.remove(
-                "Removing instance " + instance.getName(),
+                "Deleting instance " + instance.getName(),
                 id -> instances
                         .deleteCallable()
                         .call(DeleteInstanceRequest.newBuilder()
@@ -205,7 +205,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void insert(Firewall rule) throws RemoteException {
         requests.make(
-                "Making firewall rule " + rule.getName(),
+                "Creating firewall rule " + rule.getName(),
                 id -> rules.insertCallable()
                         .call(InsertFirewallRequest.newBuilder()
                                 .setProject(project)
@@ -217,7 +217,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
     @Override
     public void delete(Firewall rule) throws RemoteException {
         requests.remove(
-                "Removing firewall rule " + rule.getName(),
+                "Deleting firewall rule " + rule.getName(),
                 id -> rules.deleteCallable()
                         .call(DeleteFirewallRequest.newBuilder()
                                 .setProject(project)
@@ -226,7 +226,7 @@ record SdkComputeApi(String project, InstancesClient instances, FirewallsClient 
                                 .build()));
     }
 
-    /** Google tells a zone as an address. */
+    /** Returns the name of the instance's zone, which Google reports as a URL. */
     private static String zone(Instance instance) {
         return last(instance.getZone());
     }

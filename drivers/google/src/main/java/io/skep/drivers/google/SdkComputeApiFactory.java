@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Google's client with the credentials that Google's own programs use too; they are only ever handed to the client. */
+/**
+ * Creates and caches SDK clients that use Application Default Credentials, as Google's own tools do. The credentials
+ * are passed only to the SDK.
+ */
 final class SdkComputeApiFactory implements ComputeApiFactory {
 
     private static final List<String> SCOPE = List.of("https://www.googleapis.com/auth/compute");
@@ -44,7 +47,7 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
             opened.put(place, cloud);
             return cloud;
         } catch (IOException failed) {
-            throw new RemoteException("Google's client does not start: " + failed.getMessage(), false, failed);
+            throw new RemoteException("Cannot initialize the Compute Engine client: " + failed.getMessage(), false, failed);
         }
     }
 
@@ -53,10 +56,8 @@ final class SdkComputeApiFactory implements ComputeApiFactory {
             return FixedCredentialsProvider.create(
                     GoogleCredentials.getApplicationDefault().createScoped(SCOPE));
         } catch (IOException missing) {
-            // The cause may quote the file it read, and that is secret.
-            throw new MissingCredentialsException("There are no Google credentials here, or they cannot be read. Type:"
-                    + " gcloud auth application-default login, or, with a service account's key file:"
-                    + " export GOOGLE_APPLICATION_CREDENTIALS=/path/to/key.json");
+            // Omit the cause: it may quote the credentials file, which is secret.
+            throw new MissingCredentialsException("Google credentials are missing or cannot be read." + " Run `gcloud auth application-default login`. To use a service account key instead, run" + " `export GOOGLE_APPLICATION_CREDENTIALS=/path/to/key.json`.");
         }
     }
 }

@@ -10,7 +10,10 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.TreeMap;
 
-/** The settings of a host as JSON in its own metadata, so that a lost record can be made good. Nothing that is or may be secret is in it. */
+/**
+ * Converts a host's settings to and from the JSON stored in its instance metadata, from which a lost state can be
+ * recovered. Values that are or may be secret are omitted.
+ */
 final class SettingsJson {
 
     private SettingsJson() {}

@@ -9,20 +9,21 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /**
- * What an instance does at its first start: it takes the host key that skep made, lays its data disk under the engine, and tells that it is done.
- * Google's agent runs it on Debian as on Ubuntu, whereas only some images have cloud-init.
+ * The script that an instance runs on first boot. It installs the host key that skep generated, mounts the data disk
+ * for Docker's data, and reports that it has finished. Google's guest agent runs it on both Debian and Ubuntu, whereas
+ * only some images have cloud-init.
  */
 final class StartupScript {
 
-    /** The metadata key under which Google's agent looks for it. */
+    /** The metadata key from which Google's guest agent reads the script. */
     static final String KEY = "startup-script";
 
-    /** What the instance tells once it is done: the public half of its host key. */
+    /** The guest attribute that the script sets when it has finished. Its value is the public host key. */
     static final String TOLD = "host-key";
 
     private StartupScript() {}
 
-    /** The text; it holds the private half of the host key. */
+    /** Returns the text of the script, which contains the private host key. */
     static String of(String user, SshKey hostKey) {
         return "#!/bin/sh\nuser=" + quoted(user)
                 + "\nhost_key=" + quoted(new String(hostKey.privateFile(), US_ASCII).strip())
@@ -36,7 +37,7 @@ final class StartupScript {
     private static String rest() {
         try (InputStream file = StartupScript.class.getResourceAsStream("startup.sh")) {
             if (file == null) {
-                throw new IllegalStateException("startup.sh is missing beside " + StartupScript.class);
+                throw new IllegalStateException("resource startup.sh is missing from the package of " + StartupScript.class);
             }
             return new String(file.readAllBytes(), UTF_8);
         } catch (IOException unreadable) {

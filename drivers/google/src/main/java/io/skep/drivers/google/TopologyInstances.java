@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The instances and firewall rules of one topology in a project, known by the marks they bear. */
+/**
+ * The instances and firewall rules of one topology in a project. Instances are identified by their labels and metadata,
+ * and rules by their description.
+ */
 record TopologyInstances(ComputeApi cloud, Ownership owner) {
 
-    /** The instance of a host, whatever its name and zone. */
+    /** Returns the instance of a host, regardless of its name and zone. */
     Optional<Instance> instance(HostTag tag) throws RemoteException {
         return cloud.instances(GoogleLabels.filter(tag)).stream()
                 .filter(instance ->
@@ -34,16 +37,15 @@ record TopologyInstances(ComputeApi cloud, Ownership owner) {
                 .toList();
     }
 
-    /** Refuses when an instance that is not the host's bears the name the host's would have. */
+    /**
+     * Throws {@link ForeignHost} if the host's instance name is in use by an instance that does not belong to the host.
+     */
     void refuseForeign(HostTag tag, String zone) throws RemoteException {
         Optional<Instance> named = cloud.instance(zone, GoogleNames.of(tag));
         if (named.isPresent()
                 && GoogleLabels.of(named.get()).filter(its -> same(its, tag)).isEmpty()) {
             String name = named.get().getName();
-            throw new ForeignHost("There is an instance " + name + " in " + zone + " already, and "
-                    + GoogleLabels.whose(named.get()) + "; remove it with gcloud compute instances delete " + name + " --zone "
-                    + zone + " --project " + cloud.project()
-                    + ", or name this topology otherwise with skep { name = \"...\" }.");
+            throw new ForeignHost("Instance " + name + " already exists in " + zone + ", and " + GoogleLabels.whose(named.get()) + ". Delete it with `gcloud compute instances delete " + name + " --zone " + zone + " --project " + cloud.project() + "`, or rename this topology with skep { name = \"...\" }.");
         }
     }
 
@@ -54,7 +56,7 @@ record TopologyInstances(ComputeApi cloud, Ownership owner) {
                 .toList();
     }
 
-    /** The rules that count for no instance any more, or for none yet. */
+    /** Returns the topology's firewall rules that currently apply to no instance. */
     List<Firewall> idleRules() throws RemoteException {
         List<Firewall> rules = rules();
         if (rules.isEmpty()) {
@@ -65,7 +67,10 @@ record TopologyInstances(ComputeApi cloud, Ownership owner) {
         return rules.stream().filter(rule -> !borne.contains(rule.getName())).toList();
     }
 
-    /** Makes those of the rules that are not there; one of another's making under such a name would have to know its digest. */
+    /**
+     * Creates the rules that do not exist yet. A name conflict with a rule created outside skep is not a concern,
+     * because each name contains a digest.
+     */
     void ensure(List<Firewall> needed) throws RemoteException {
         if (needed.isEmpty()) {
             return;

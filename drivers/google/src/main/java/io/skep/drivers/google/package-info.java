@@ -1,4 +1,7 @@
-/** Hosts on Google Compute Engine. Only {@code GoogleDriver} is seen from elsewhere, and it loads Google's client on first use. */
+/**
+ * The driver for Google Compute Engine. {@code GoogleDriver} is the only public type, and it loads the Google SDK on
+ * first use.
+ */
 @NullMarked
 package io.skep.drivers.google;
 

@@ -17,13 +17,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a process of its own, because credentials are found by the environment. */
+/**
+ * Tests how Google credentials are loaded. The driver runs in a separate process, because credentials are located
+ * through environment variables.
+ */
 class CredentialsTest {
 
     @TempDir
     private Path folder;
 
-    /** Looks for a host and says what came of it, and which threads would keep the process from ending. */
+    /** Looks up a host, then writes the result and any threads that would keep the JVM from exiting to a file. */
     static final class Look {
         public static void main(String[] words) throws Exception {
             Sites sites = new Sites(Path.of(words[0]), "shop", "lineage");
@@ -63,20 +66,20 @@ class CredentialsTest {
     }
 
     @Test
-    void who_has_not_logged_in_is_told_how_and_sees_nothing_of_a_broken_file() throws Exception {
+    void missing_or_invalid_credentials_explain_how_to_log_in_without_leaking_the_file() throws Exception {
         Path broken =
                 Files.writeString(folder.resolve("key.json"), "{\"type\": \"hunter2\", \"private_key\": \"hunter2\"}");
         assertThat(look(folder.resolve("missing.json")))
-                .startsWith("There are no Google credentials here")
-                .contains("Type: gcloud auth application-default login")
+                .startsWith("Google credentials are missing or cannot be read")
+                .contains("Run `gcloud auth application-default login`")
                 .doesNotContain("alive");
         assertThat(look(broken))
-                .startsWith("There are no Google credentials here")
+                .startsWith("Google credentials are missing or cannot be read")
                 .doesNotContain("hunter2");
     }
 
     @Test
-    void an_emulator_needs_no_credentials_and_the_process_can_end_afterwards() throws Exception {
+    void an_emulator_needs_no_credentials_and_no_thread_blocks_jvm_exit() throws Exception {
         try (FakeCompute compute = new FakeCompute()) {
             assertThat(look(folder.resolve("missing.json"), compute.endpoint())).isEqualTo("Optional.empty");
         }

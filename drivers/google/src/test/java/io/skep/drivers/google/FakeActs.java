@@ -4,7 +4,10 @@ import com.google.gson.JsonObject;
 import java.util.Map;
 import java.util.Objects;
 
-/** The requests that change something: each checks first, shows at once that it began, and is done a little later. */
+/**
+ * Handles the mutating requests of {@link FakeCompute}. Each request is validated, becomes visible immediately as in
+ * progress, and completes a little later.
+ */
 record FakeActs(FakeCompute compute, String base) {
 
     JsonObject act(String verb, String path, JsonObject body) {

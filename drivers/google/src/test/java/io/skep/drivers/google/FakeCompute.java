@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Compute Engine in memory, behind HTTP: those calls of its REST API, version 1, that skep needs, for the project {@code acme}. It is as strict as the
- * service, and works in its own time. One thread serves all.
+ * An in-memory mock of the Compute Engine REST API (v1), served over HTTP. It implements the calls that skep uses, for
+ * the project {@code acme}. Like the real service, it validates requests strictly and completes operations
+ * asynchronously. Requests are handled one at a time.
  */
 final class FakeCompute implements AutoCloseable {
 
@@ -30,13 +31,16 @@ final class FakeCompute implements AutoCloseable {
     final FakeFirewalls firewalls = new FakeFirewalls();
     final Operations operations = new Operations();
 
-    /** Every request that changes something, as {@code POST global/firewalls}. */
+    /** A log of the mutating requests, such as {@code POST global/firewalls}. */
     final List<String> changes = new ArrayList<>();
 
-    /** Answers for the next requests, instead of what they ask for. */
+    /** Errors to return for the next requests instead of handling them. */
     final Deque<Refused> refusals = new ArrayDeque<>();
 
-    /** The number of the changing request whose answer is lost, though it is done; counted down. */
+    /**
+     * Counts down with each mutating request. The request that brings it to zero is executed, but its response is
+     * dropped.
+     */
     int losing;
 
     private final List<HttpServer> lines = new ArrayList<>();
@@ -46,7 +50,10 @@ final class FakeCompute implements AutoCloseable {
         return endpoint;
     }
 
-    /** Another way in, cut for good after that many changing requests, when the answer to the last is on its way. */
+    /**
+     * Opens another endpoint and returns its URL. The endpoint stops responding permanently after the given number of
+     * mutating requests. The last of them is executed, but its response is dropped.
+     */
     String line(AtomicInteger left) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The firewall rules of the project's only network, {@code default}. */
+/** The firewall rules of the mock project's only network, {@code default}. */
 final class FakeFirewalls {
 
     private static final Set<String> WITH_PORTS = Set.of("tcp", "udp", "sctp");

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Instances with their disks, and what Google's agent does on them. */
+/** The mock project's instances and their disks. Also simulates Google's guest agent. */
 final class FakeInstances {
 
     private static final Pattern TERM = Pattern.compile("\\(labels\\.([-_a-z0-9]+) = \"([-_a-z0-9]*)\"\\)");
     private static final Pattern HOST_KEY = Pattern.compile("(?m)^host_key_line='(ssh-ed25519 [^']+)'$");
 
-    /** By {@code zones/ZONE/instances/NAME}. */
+    /** Keyed by {@code zones/ZONE/instances/NAME}. */
     final Map<String, JsonObject> all = new TreeMap<>();
 
     private int made;
@@ -60,7 +60,7 @@ final class FakeInstances {
                 && labels.get(label).getAsString().equals(value);
     }
 
-    /** Checks what is asked for and begins with it. */
+    /** Validates a new instance and fills in the fields that the service assigns when provisioning starts. */
     void add(String base, String zone, JsonObject instance) {
         Shape.check("instance", instance);
         Shape.name(text(instance, "name"));
@@ -109,7 +109,7 @@ final class FakeInstances {
         first.addProperty("natIP", address);
     }
 
-    /** Changes one part, where the caller has seen its newest version. */
+    /** Updates the labels, tags or metadata, provided that the request has the current fingerprint. */
     void change(JsonObject instance, String verb, JsonObject body) {
         boolean labels = verb.equals("setLabels");
         String part = verb.substring(3).toLowerCase(java.util.Locale.ROOT);
@@ -134,7 +134,7 @@ final class FakeInstances {
         instance.getAsJsonObject("tags").addProperty("fingerprint", "t" + made);
     }
 
-    /** What its start-up script has told, once it ran. */
+    /** Returns the guest attributes that the startup script publishes once it has run. */
     JsonObject told(JsonObject instance) {
         Map<String, String> metadata = new TreeMap<>();
         for (JsonElement item : instance.getAsJsonObject("metadata").getAsJsonArray("items")) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract on a Compute Engine that is spoken to over HTTP and loses answers. */
+/** Runs the driver contract against a mock Compute Engine that is accessed over HTTP and can drop responses. */
 class GoogleDriverTest extends PoweredContract {
 
     private final FakeCompute compute = new FakeCompute();
@@ -43,7 +43,10 @@ class GoogleDriverTest extends PoweredContract {
                 () -> new GoogleHosts((project, _) -> clouds.of(project, Optional.of(endpoint)), Map.of(), pace));
     }
 
-    /** Its way to Google is cut right after a request: whoever notices is dead. */
+    /**
+     * Returns a driver whose connection is cut after the given number of mutating requests. It is killed as soon as it
+     * waits to retry.
+     */
     @Override
     protected Driver dyingAfter(int acts) {
         AtomicInteger left = new AtomicInteger(acts);
@@ -96,7 +99,7 @@ class GoogleDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_driver_whose_way_is_cut_dies_at_once() {
+    void a_driver_is_killed_as_soon_as_its_connection_is_cut() {
         Driver dying = dyingAfter(1);
 
         assertThatThrownBy(() -> dying.create(sites().site(settings()), sites().tag("alpha")))
@@ -105,7 +108,7 @@ class GoogleDriverTest extends PoweredContract {
     }
 
     @Test
-    void an_answer_lost_at_any_request_leaves_no_second_thing() throws Exception {
+    void a_lost_response_to_any_request_creates_no_duplicate_resource() throws Exception {
         driver().create(sites().site(settings()), sites().tag("alpha"));
         int objects = objects();
         int requests = compute.changes.size();
@@ -116,16 +119,16 @@ class GoogleDriverTest extends PoweredContract {
             assertThat(driver().create(sites().site(settings()), sites().tag("alpha"))
                             .ready())
                     .isTrue();
-            assertThat(objects()).as("answer %d lost", lost).isEqualTo(objects);
+            assertThat(objects()).as("response %d lost", lost).isEqualTo(objects);
             driver().destroy(sites().site(settings()), sites().tag("alpha"));
-            assertThat(objects()).as("answer %d lost", lost).isZero();
+            assertThat(objects()).as("response %d lost", lost).isZero();
         }
     }
 
     @Tag("slow")
     @Tag("clouds")
     @Test
-    void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         String block = "driver \"google\" {";
         new ExampleRunner("google", folder, Map.of("SKEP_VAR_project", "acme"))
                 .run(text -> text.replace(block, block + "\nendpoint = \"" + compute.endpoint() + "\""), this::objects);

@@ -35,7 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What hosts on Compute Engine are made of, how they change, and what is said when Google refuses. */
+/**
+ * Tests the resources that make up a Compute Engine host, how they are updated, and how Google's errors are reported.
+ */
 class GoogleHostsTest {
 
     private static final Map<String, Value> USUAL = Map.of(
@@ -87,7 +89,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void a_host_is_made_in_this_order_and_its_private_host_key_does_not_stay() throws Exception {
+    void creates_rules_before_the_instance_and_then_removes_the_private_host_key() throws Exception {
         Found host = create("alpha", USUAL);
 
         assertThat(compute.changes)
@@ -129,7 +131,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void changed_openings_labels_and_metadata_change_in_place_and_what_others_put_there_stays() throws Exception {
+    void updates_ports_labels_and_metadata_in_place_and_keeps_external_changes() throws Exception {
         create(
                 "alpha",
                 with(Map.of(
@@ -163,7 +165,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void a_removed_rule_and_a_lost_login_key_are_made_good() throws Exception {
+    void restores_a_deleted_firewall_rule_and_replaces_a_lost_ssh_key() throws Exception {
         Found host = create("alpha", USUAL);
         compute.firewalls.all.clear();
         assertThat(driver.find(sites.site(USUAL), sites.tag("alpha")))
@@ -182,7 +184,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void many_hosts_made_and_destroyed_at_once_share_their_rules_and_leave_nothing() throws Exception {
+    void concurrently_created_hosts_share_rules_and_leave_nothing_when_destroyed() throws Exception {
         atOnce(tag -> driver.create(sites.site(USUAL), tag));
         assertThat(compute.instances.all).hasSize(12);
         assertThat(rules()).containsExactly("closed", "members", "ssh");
@@ -212,7 +214,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void hosts_are_listed_with_their_settings_without_any_record() throws Exception {
+    void lists_hosts_and_their_settings_without_a_state() throws Exception {
         Map<String, Value> settings = with(Map.of("disk", Values.number(20L << 30), "spot", Values.bool(true)));
         Found host = create("alpha", settings);
 
@@ -224,7 +226,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void a_machine_type_that_somebody_changed_is_seen() throws Exception {
+    void detects_a_machine_type_changed_outside_skep() throws Exception {
         create("alpha", USUAL);
         instance("alpha").addProperty("machineType", "https://www.googleapis.com/zones/z/machineTypes/e2-standard-8");
         assertThat(driver.find(sites.site(USUAL), sites.tag("alpha")))
@@ -233,13 +235,13 @@ class GoogleHostsTest {
     }
 
     @Test
-    void a_private_host_is_reached_through_another_one() throws Exception {
+    void reaches_a_private_host_through_a_jump_host() throws Exception {
         Found host = create("beta", with(Map.of("private_only", Values.bool(true), "via", Values.text("gate"))));
         Endpoint endpoint = host.endpoint().orElseThrow();
         assertThat(endpoint.address()).startsWith("10.132.");
         assertThat(endpoint.via()).contains(new Jump.OfTopology("host.gate"));
         assertThat(host.privateAddress()).isEmpty();
-        // That one comes from its private address, which ssh_from says nothing of.
+        // The jump host connects from its private address, which ssh_from does not cover.
         assertThat(compute.firewalls.all.toString()).contains("\"ports\":[\"22\",\"2377\",\"7946\"]");
         for (JsonElement each : instance("beta").getAsJsonArray("networkInterfaces")) {
             assertThat(each.getAsJsonObject().has("accessConfigs")).isFalse();
@@ -247,7 +249,7 @@ class GoogleHostsTest {
     }
 
     @Test
-    void while_google_is_busy_it_is_asked_again() throws Exception {
+    void retries_rate_limit_and_backend_errors() throws Exception {
         compute.refusals.add(new Refused(429, "rateLimitExceeded", "Quota exceeded for quota metric 'Queries'"));
         compute.refusals.add(new Refused(503, "backendError", "Backend Error"));
         compute.refusals.add(new Refused(403, "rateLimitExceeded", "Rate Limit Exceeded"));
@@ -256,13 +258,12 @@ class GoogleHostsTest {
     }
 
     @Test
-    void what_google_refuses_is_told_with_what_to_do() throws Exception {
+    void reports_api_errors_with_advice() throws Exception {
         compute.refusals.add(new Refused(403, "accessNotConfigured", "Compute Engine API has not been used in acme."));
         assertThatThrownBy(() -> driver.find(sites.site(USUAL), sites.tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessage(
-                        "Listing the instances of project acme failed: Compute Engine API has not been used in acme."
-                                + " Type: gcloud services enable compute.googleapis.com --project acme");
+                        "Listing the instances of project acme failed: Compute Engine API has not been used in acme." + " Run `gcloud services enable compute.googleapis.com --project acme`.");
 
         assertThatThrownBy(() ->
                         driver.find(sites.site(with(Map.of("project", Values.text("other")))), sites.tag("alpha")))
@@ -272,17 +273,17 @@ class GoogleHostsTest {
         create("alpha", with(Map.of("external_address", Values.text("192.0.2.9"))));
         assertThatThrownBy(() -> create("beta", with(Map.of("external_address", Values.text("192.0.2.9")))))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("Making instance shop-beta in europe-west1-b failed: ")
+                .hasMessageContaining("Creating instance shop-beta in europe-west1-b failed: ")
                 .hasMessageContaining("'192.0.2.9' is already in use")
                 .hasMessageNotContaining("PRIVATE");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "QUOTA_EXCEEDED, europe-west1, page \"Quotas\" of project acme",
+        "QUOTA_EXCEEDED, europe-west1, \"Quotas\" page of project acme",
         "ZONE_RESOURCE_POOL_EXHAUSTED, europe-west1-b, other zones",
     })
-    void an_instance_for_which_there_is_no_quota_or_room_leaves_nothing_behind(String word, String place, String advice)
+    void a_quota_or_capacity_failure_leaves_no_resources_behind(String word, String place, String advice)
             throws Exception {
         create("alpha", USUAL);
         int objects = compute.objects();

@@ -19,10 +19,10 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A topology is read without Google's client. */
+/** Verifies that loading a topology does not load the Google SDK. */
 class LoadingTest {
 
-    /** Loads the driver's own classes anew and says which others of the module's libraries it was asked for. */
+    /** Reloads the driver's own classes, and records and rejects every attempt to load a Google or gRPC class. */
     private static final class Watching extends ClassLoader {
         final List<String> asked = new ArrayList<>();
 
@@ -62,7 +62,7 @@ class LoadingTest {
     private Path folder;
 
     @Test
-    void reading_a_topology_loads_nothing_of_googles() {
+    void loading_a_topology_loads_no_google_sdk_classes() {
         Watching loader = new Watching();
         Driver driver = ServiceLoader.load(Driver.class, loader).stream()
                 .map(ServiceLoader.Provider::get)

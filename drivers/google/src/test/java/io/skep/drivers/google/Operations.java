@@ -6,7 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the service has been asked for and does in its own time: an operation is done at the second look after it began. */
+/**
+ * The asynchronous operations of {@link FakeCompute}. Time advances by one tick per request, and an operation completes
+ * on the second tick after it starts.
+ */
 final class Operations {
 
     private static final int LOOKS = 2;
@@ -26,7 +29,7 @@ final class Operations {
     private final Map<String, Operation> all = new LinkedHashMap<>();
     private final Map<String, JsonObject> byRequest = new LinkedHashMap<>();
 
-    /** What the next operation ends with instead of doing its work: a word and a sentence. */
+    /** If set, the error code and message with which the next operation fails instead of taking effect. */
     String @Nullable [] failure;
 
     JsonObject begin(String base, String scope, String target, String type, Runnable end, Runnable undo) {
@@ -79,7 +82,7 @@ final class Operations {
         return operation.json;
     }
 
-    /** Time goes on. */
+    /** Advances time by one tick. */
     void look() {
         for (Operation operation : all.values()) {
             if (operation.looks > 0 && --operation.looks == 0) {

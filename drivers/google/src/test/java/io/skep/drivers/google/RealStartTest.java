@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script of a first start on a real Debian, with what Google's agent does there done by hand. */
+/** Runs the startup script on a real Debian host, with a shell script in place of Google's guest agent. */
 @Tag("slow")
 @Tag("clouds")
 class RealStartTest {
@@ -43,7 +43,7 @@ class RealStartTest {
     }
 
     @AfterEach
-    void leave_nothing() throws Exception {
+    void destroy_host() throws Exception {
         lab.destroy(sites().site(Map.of()), sites().tag("alpha"));
     }
 
@@ -56,7 +56,7 @@ class RealStartTest {
     }
 
     @Test
-    void a_host_shows_the_key_that_skep_made_before_it_tells_that_it_is_done() throws Exception {
+    void the_host_presents_the_generated_key_before_it_reports_completion() throws Exception {
         Found host = lab.create(sites().site(Map.of()), sites().tag("alpha"));
         List<String> shell = List.of("docker", "exec", "--interactive", host.id(), "sh");
         SshKey key = SshKey.make("alpha");
@@ -69,7 +69,7 @@ class RealStartTest {
         assertThat(run(List.of("ssh-keyscan", "-t", "ed25519", address), ""))
                 .contains(key.publicLine().split(" ", -1)[1]);
         assertThat(run(shell, StartupScript.of("skep", key)))
-                .as("a second start")
+                .as("a second boot")
                 .isEmpty();
     }
 }

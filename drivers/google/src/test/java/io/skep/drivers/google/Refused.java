@@ -3,8 +3,8 @@ package io.skep.drivers.google;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 
-/** An answer of Compute Engine that refuses a request: its HTTP status, word and sentence. */
-@SuppressWarnings("serial") // never serialised
+/** An error response from the mock Compute Engine, with its HTTP status, reason code and message. */
+@SuppressWarnings("serial") // never serialized
 final class Refused extends RuntimeException {
 
     final int status;

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may be written for a host on Google, and what becomes of it. */
+/** Tests the validation of the Google driver's settings and the values derived from them. */
 class SettingsTest {
 
     private static final Map<String, Value> USUAL =
@@ -30,7 +30,7 @@ class SettingsTest {
     }
 
     @Test
-    void a_host_needs_a_place_and_somebody_who_may_log_in() {
+    void requires_a_zone_and_an_ssh_source_range() {
         assertThat(problems(Map.of())).isEmpty();
         assertThat(GoogleSettingsValidator.of(Entries.NONE))
                 .satisfiesExactly(
@@ -41,7 +41,7 @@ class SettingsTest {
     }
 
     @Test
-    void what_google_would_refuse_is_told_before() {
+    void rejects_values_that_google_would_reject() {
         assertThat(problems(Map.of("engine_from", Values.texts(List.of("everybody")))))
                 .singleElement()
                 .asString()
@@ -61,7 +61,7 @@ class SettingsTest {
     }
 
     @Test
-    void hosts_with_numbers_take_turns_in_the_zones_and_stay_where_they_are() {
+    void assigns_numbered_hosts_to_zones_round_robin_and_deterministically() {
         GoogleSettings settings = new GoogleSettings(Entries.of(Map.of("zones", Values.texts(List.of("a", "b", "c")))));
         List<String> zones = IntStream.range(0, 6)
                 .mapToObj(number -> settings.zone("manager-" + number).orElseThrow())
@@ -71,7 +71,7 @@ class SettingsTest {
     }
 
     @Test
-    void an_image_is_the_newest_of_a_family_or_one_by_name() {
+    void resolves_an_image_by_family_or_by_name() {
         assertThat(image(Map.of())).isEqualTo("projects/debian-cloud/global/images/family/debian-13");
         assertThat(image(Map.of(
                         "image_project", Values.text("ubuntu-os-cloud"),
@@ -88,7 +88,7 @@ class SettingsTest {
     }
 
     @Test
-    void any_text_becomes_a_name_and_a_label_and_different_ones_stay_different() {
+    void converts_any_text_to_a_valid_and_distinct_name_and_label() {
         assertThat(GoogleNames.name("shop-alpha")).isEqualTo("shop-alpha");
         assertThat(GoogleNames.label("f81d4fae-7dec")).isEqualTo("f81d4fae-7dec");
         List<String> texts =
@@ -104,7 +104,7 @@ class SettingsTest {
     }
 
     @Test
-    void rules_let_in_only_who_is_named() {
+    void firewall_rules_allow_only_the_configured_sources() {
         GoogleSettings settings = new GoogleSettings(Entries.of(Map.of(
                 "ssh_from", Values.texts(List.of("198.51.100.7/32")),
                 "open_ports", Values.texts(List.of("443", "8000-8010/udp")))));

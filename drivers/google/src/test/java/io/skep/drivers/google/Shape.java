@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The fields that may be sent, as the reference of Compute Engine's REST API, version 1, names them; those that the service alone writes are left
- * out. A field that is not listed is refused, as the service does.
+ * Validates requests against the fields in the Compute Engine REST API (v1) reference, excluding output-only fields.
+ * Like the real service, it rejects any field that is not listed.
  */
 final class Shape {
 

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A machine of a cloud, as much as skep needs of it.
+ * The properties of a cloud machine that skep needs.
  *
- * @param metadata what is written on it
- * @param outer its public address
- * @param inner its address among its like
+ * @param metadata the machine's user metadata or tags
+ * @param outer the public IP address
+ * @param inner the private IP address
  */
 record CloudNode(
         String id,
@@ -18,7 +18,7 @@ record CloudNode(
         Optional<String> outer,
         Optional<String> inner) {
 
-    /** Where it is on its way. */
+    /** The lifecycle state of a machine. */
     enum State {
         COMING,
         RUNNING,

@@ -25,14 +25,14 @@ import org.jclouds.openstack.nova.v2_0.domain.Server;
 import org.jclouds.openstack.nova.v2_0.domain.regionscoped.RegionAndId;
 import org.jclouds.openstack.nova.v2_0.features.ServerApi;
 
-/** Machines through the compute service that jclouds has for every cloud. */
-record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, UserDataOption start) implements NodeService {
+/** Implements {@link NodeService} with jclouds' provider-independent {@link ComputeService}. */
+record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, UserDataOption userDataOption) implements NodeService {
 
-    /** Opens a cloud for whom the environment names; nothing is asked yet. */
+    /** Creates a client for a cloud with the credentials in the environment. No request is sent yet. */
     static NodeService open(JcloudsProvider provider, Optional<String> endpoint, Map<String, String> environment) {
         SilentLoggingModule.keep();
         Properties properties = provider.properties(environment);
-        // After a gateway's error jclouds would ask for a machine once more, and get a second one.
+        // After a gateway error, jclouds would repeat the create request and get a second machine.
         properties.setProperty(Constants.PROPERTY_MAX_RETRIES, "0");
         ContextBuilder builder = ContextBuilder.newBuilder(provider.id())
                 .credentials(provider.identity(environment), provider.credential(environment))
@@ -50,11 +50,11 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                     .filter(node -> node.getStatus() != NodeMetadata.Status.TERMINATED)
                     .map(ComputeServiceNodes::read)
                     .toList();
-            // A list that is refused with 404 is an empty one to jclouds; no cloud is without sizes of machines.
+            // jclouds turns a 404 into an empty list. Every cloud has hardware profiles, so use them to detect that
+            // case.
             if (nodes.isEmpty() && service.listHardwareProfiles().isEmpty()) {
                 throw new RemoteException(
-                        "The provider " + provider.id()
-                                + " answers with no machines and no sizes of machines: is the endpoint right?",
+                        "Provider " + provider.id() + " returned no machines and no hardware profiles. Check that the endpoint is correct.",
                         false);
             }
             return nodes;
@@ -85,7 +85,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
             TemplateOptions options = service.templateOptions()
                     .nodeNames(List.of(name))
                     .userMetadata(metadata)
-                    // None: jclouds would open them to everybody.
+                    // No ports: jclouds would open them to the whole internet.
                     .inboundPorts();
             if (!settings.texts("security_groups").isEmpty()) {
                 options.securityGroups(settings.texts("security_groups"));
@@ -93,14 +93,14 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
             if (!settings.texts("networks").isEmpty()) {
                 options.networks(settings.texts("networks"));
             }
-            start.tell(options, userData);
+            userDataOption.tell(options, userData);
             service.createNodesInGroup(
                     "skep", 1, template(settings).options(options).build());
         } catch (RunNodesException | RuntimeException failed) {
             if (failed instanceof UserError wrong) {
                 throw wrong;
             }
-            throw JcloudsErrors.of(provider, "make the machine " + name, failed);
+            throw JcloudsErrors.of(provider, "create machine " + name, failed);
         }
     }
 
@@ -118,7 +118,10 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
         return template;
     }
 
-    /** What is written by id or name, or the last by name of those that fit a pattern. */
+    /**
+     * Returns the candidate that matches the given ID, name or name pattern. If several match, returns the one whose
+     * name sorts last.
+     */
     private static <T extends ComputeMetadata> T chosen(String kind, String written, Set<T> all) {
         Pattern pattern = Pattern.compile("\\Q" + written.replace("*", "\\E.*\\Q") + "\\E");
         return all.stream()
@@ -128,7 +131,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                                 && pattern.matcher(each.getName()).matches()))
                 .max(Comparator.comparing(
                         each -> Optional.ofNullable(each.getName()).orElse("")))
-                .orElseThrow(() -> new UserError("The cloud has no " + kind + " \"" + written + "\"."));
+                .orElseThrow(() -> new UserError("The cloud has no " + kind + " that matches \"" + written + "\"."));
     }
 
     @Override
@@ -138,11 +141,14 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
                 service.resumeNode(id);
             }
         } catch (RuntimeException failed) {
-            throw JcloudsErrors.of(provider, "start the machine " + id, failed);
+            throw JcloudsErrors.of(provider, "start machine " + id, failed);
         }
     }
 
-    /** To jclouds a server that was shut down is a suspended one, which Nova refuses to resume. */
+    /**
+     * Starts the server if it is a Nova server that is shut off, and returns whether it did. jclouds treats such a
+     * server as suspended, but Nova refuses to resume it.
+     */
     private boolean startedOnNova(String id) {
         if (!(service.templateOptions() instanceof NovaTemplateOptions)) {
             return false;
@@ -162,7 +168,7 @@ record ComputeServiceNodes(JcloudsProvider provider, ComputeService service, Use
         try {
             service.destroyNode(id);
         } catch (RuntimeException failed) {
-            throw JcloudsErrors.of(provider, "destroy the machine " + id, failed);
+            throw JcloudsErrors.of(provider, "destroy machine " + id, failed);
         }
     }
 }

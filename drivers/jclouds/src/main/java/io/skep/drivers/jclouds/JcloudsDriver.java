@@ -15,11 +15,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 
-/** Hosts of the clouds that {@link JcloudsProvider} lists. No class of jclouds is loaded before a cloud is asked. */
+/**
+ * Provisions hosts on the clouds listed in {@link JcloudsProvider}. No jclouds class is loaded until a cloud is first
+ * queried.
+ */
 public final class JcloudsDriver implements Driver {
 
     private record Place(JcloudsProvider provider, Optional<String> endpoint) {
-        /** Fit for a file. */
+        /** Returns the name of this cloud's SSH key, which is safe to use as a file name. */
         String keyName() {
             return (provider.id() + endpoint.map(url -> "-" + url).orElse("")).replaceAll("[^A-Za-z0-9.]+", "-");
         }
@@ -29,7 +32,7 @@ public final class JcloudsDriver implements Driver {
     private final BiFunction<JcloudsProvider, Optional<String>, NodeService> opening;
     private final Map<Place, JcloudsHosts> clouds = new ConcurrentHashMap<>();
 
-    /** The driver for whom the environment names. */
+    /** Creates a driver that uses the credentials in the process environment. */
     public JcloudsDriver() {
         this(System.getenv());
     }
@@ -68,7 +71,7 @@ public final class JcloudsDriver implements Driver {
         return hosts(site).find(site, tag);
     }
 
-    /** Asks every cloud for which the environment has credentials. */
+    /** Queries every cloud for which the environment has credentials. */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         List<Tagged> ours = new ArrayList<>();

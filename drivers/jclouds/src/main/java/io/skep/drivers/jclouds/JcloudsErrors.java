@@ -9,8 +9,8 @@ import org.jclouds.rest.AuthorizationException;
 import org.jclouds.util.Throwables2;
 
 /**
- * Says what an exception of jclouds means. Its own message is never shown or kept: it has the whole request in it, and with that the key
- * of the cloud or the private key of a host.
+ * Converts jclouds exceptions into messages for the user. The original message is never shown or kept, because it
+ * contains the whole request, including the cloud credentials or a host's private key.
  */
 final class JcloudsErrors {
 
@@ -18,7 +18,11 @@ final class JcloudsErrors {
 
     private JcloudsErrors() {}
 
-    /** @param act for people: {@code make a machine} */
+    /**
+     * Returns an exception that describes the failure without exposing secrets.
+     *
+     * @param act the action that failed, as shown to the user, such as {@code create machine web}
+     */
     static RemoteException of(JcloudsProvider provider, String act, Exception thrown) {
         Throwable failed = thrown instanceof RunNodesException many
                 ? Stream.<Throwable>concat(
@@ -27,9 +31,9 @@ final class JcloudsErrors {
                         .orElse(thrown)
                 : thrown;
 
-        String cannot = "The provider " + provider.id() + " could not " + act;
+        String cannot = "Provider " + provider.id() + " could not " + act;
         if (Throwables2.getFirstThrowableOfType(failed, AuthorizationException.class) != null) {
-            return new RemoteException(cannot + ": it does not accept the credentials of the environment", false);
+            return new RemoteException(cannot + ": it rejected the credentials in the environment", false);
         }
         HttpResponseException answer = Throwables2.getFirstThrowableOfType(failed, HttpResponseException.class);
         if (answer != null && answer.getResponse() != null) {
@@ -39,9 +43,9 @@ final class JcloudsErrors {
         }
         IOException lost = Throwables2.getFirstThrowableOfType(failed, IOException.class);
         if (lost != null || answer != null) {
-            return new RemoteException(cannot + ": no answer from it", true);
+            return new RemoteException(cannot + ": it did not respond", true);
         }
-        return new RemoteException(cannot + ": " + failed.getClass().getSimpleName() + " in jclouds", false);
+        return new RemoteException(cannot + ": jclouds threw " + failed.getClass().getSimpleName(), false);
     }
 
     private static String shortened(String said) {

@@ -24,10 +24,12 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Finds, makes and destroys the hosts of one cloud. A host is one machine and nothing besides.
+ * Finds, creates and destroys the hosts of one cloud. A host consists of a single machine and no other cloud resources.
  *
- * @param keyName of the key with which one logs in to them; another cloud has another, as the last host takes it along
- * @param gate shared by all who make machines; alone for the one who removes the key, which a machine that is not listed yet may have got
+ * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted with
+ *     the last host.
+ * @param gate creating a machine holds the read lock. Deleting the key takes the write lock, because a machine that is
+ *     not listed yet may already have been given the key.
  */
 record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
 
@@ -61,16 +63,11 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
         }
         CloudNode node = there.getFirst();
         if (!key(site).exists()) {
-            throw new UserError("The key with which skep logs in to host " + tag.name() + " is gone from "
-                    + key(site).file()
-                    + ", and a machine takes another only when it is made. Put the file back, or make the host anew: skep apply"
-                    + " -replace='" + tag.address() + "'");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ". A machine accepts a new key only when it is created. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
         if (node.state() == CloudNode.State.FAILED) {
             throw new RemoteException(
-                    "The machine " + node.id() + " of host " + tag.name()
-                            + " has failed; look at it in the cloud's console, or type: skep apply -replace='"
-                            + tag.address() + "'",
+                    "Machine " + node.id() + " of host " + tag.name() + " has failed. Inspect it in the cloud's console, or replace it with `skep apply -replace='" + tag.address() + "'`.",
                     false);
         }
         if (node.state() == CloudNode.State.STOPPED) {
@@ -85,7 +82,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
                 nodes.destroy(node.id());
             }
         }
-        // Only the last one waits for the machines that are being made.
+        // Check without the lock first, so that only the last host's removal waits for machines being created.
         if (noneOf(tag.owner())) {
             gate.writeLock().lockInterruptibly();
             try {
@@ -115,7 +112,7 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
         try {
             nodes.make(JcloudsMetadata.nameOf(tag), metadata, userData, settings);
         } catch (RemoteException lost) {
-            // Its answer may be all that was lost.
+            // The machine may have been created even though the response was lost.
             if (!lost.open() || mine(tag).isEmpty()) {
                 throw lost;
             }
@@ -127,21 +124,24 @@ record JcloudsHosts(NodeService nodes, String keyName, ReadWriteLock gate) {
         List<CloudNode> there = mine(tag);
         if (there.isEmpty() || there.getFirst().state() != CloudNode.State.RUNNING) {
             throw new RemoteException(
-                    "The machine of host " + tag.name() + " does not run yet; apply again, which goes on waiting",
+                    "The machine of host " + tag.name() + " is not running yet. Run `skep apply` again to continue waiting.",
                     true);
         }
         return there.getFirst();
     }
 
-    /** The machines with a host's marks: one, or none. Something else of its name is refused. */
+    /**
+     * Returns the machines tagged as this host, normally one or none.
+     *
+     * @throws ForeignHost if another machine has the host's machine name
+     */
     private List<CloudNode> mine(HostTag tag) throws RemoteException, InterruptedException {
         List<CloudNode> all = nodes.list();
         List<CloudNode> mine = all.stream().filter(node -> JcloudsMetadata.are(node, tag)).toList();
         String name = JcloudsMetadata.nameOf(tag);
         for (CloudNode node : all) {
             if (node.name().equals(name) && !JcloudsMetadata.are(node, tag)) {
-                throw new ForeignHost("There is a machine " + name + " (" + node.id() + ") already, and "
-                        + JcloudsMetadata.whose(node) + "; remove it in the cloud's console, or name this host otherwise.");
+                throw new ForeignHost("Machine " + name + " (" + node.id() + ") already exists, and " + JcloudsMetadata.whose(node) + ". Delete it in the cloud's console, or rename this host.");
             }
         }
         return mine;

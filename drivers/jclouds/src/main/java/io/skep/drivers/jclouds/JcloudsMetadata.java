@@ -6,7 +6,7 @@ import io.skep.plans.resource.Address;
 import java.util.Map;
 import java.util.Optional;
 
-/** The metadata by which skep knows its machines again. */
+/** The metadata that identifies a machine as a host of a topology. */
 final class JcloudsMetadata {
 
     static final String HOST = "io.skep.host";
@@ -27,7 +27,7 @@ final class JcloudsMetadata {
                 tag.name());
     }
 
-    /** What a machine is called; no other may have that name. */
+    /** Returns the name of a host's machine. No other machine may have that name. */
     static String nameOf(HostTag tag) {
         return tag.owner().topology() + "-" + tag.name();
     }
@@ -42,7 +42,7 @@ final class JcloudsMetadata {
                 && node.text(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
     }
 
-    /** What the marks of a machine say, where they are those of a host. */
+    /** Reads the host tag from a machine's metadata. Returns empty if the machine is not tagged as a host. */
     static Optional<HostTag> read(CloudNode node) {
         if (node.text(Ownership.LINEAGE_LABEL).isEmpty() || node.text(HOST).isEmpty()) {
             return Optional.empty();
@@ -55,10 +55,10 @@ final class JcloudsMetadata {
         }
     }
 
-    /** Whose a machine seems to be, for people. */
+    /** Describes the apparent owner of a machine, for use in error messages. */
     static String whose(CloudNode node) {
         return node.text(Ownership.TOPOLOGY_LABEL).isEmpty()
-                ? "skep did not make it"
+                ? "skep did not create it"
                 : "it belongs to " + node.text(Ownership.ADDRESS_LABEL) + " of topology \""
                         + node.text(Ownership.TOPOLOGY_LABEL) + "\" with lineage " + node.text(Ownership.LINEAGE_LABEL);
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The clouds that are reached through jclouds: those whose nodes take user data for cloud-init and give back the metadata by which skep
- * finds them again. Who asks them is said by their usual variables in the environment.
+ * The clouds that skep supports through jclouds. Each accepts cloud-init user data and returns the metadata by which
+ * skep identifies its machines. Credentials come from each cloud's conventional environment variables.
  */
 enum JcloudsProvider {
     AZURE("azurecompute-arm", "AZURE_CLIENT_ID", "AZURE_CLIENT_SECRET", ""),
@@ -30,8 +30,8 @@ enum JcloudsProvider {
         this.endpoint = endpoint;
     }
 
-    /** Properties of jclouds, and the variables that fill them. */
-    private Map<String, String> properties() {
+    /** Maps jclouds properties to the environment variables that supply their values. */
+    private Map<String, String> propertyVariables() {
         return switch (this) {
             case AZURE ->
                 Map.of(
@@ -45,7 +45,7 @@ enum JcloudsProvider {
         };
     }
 
-    /** What jclouds calls it. */
+    /** Returns the jclouds provider or API ID. */
     String id() {
         return id;
     }
@@ -58,13 +58,12 @@ enum JcloudsProvider {
         return Arrays.stream(values())
                 .filter(provider -> provider.id.equals(id))
                 .findFirst()
-                .orElseThrow(() -> new UserError("The driver jclouds knows no provider \"" + id + "\"; it knows "
-                        + String.join(", ", ids()) + "."));
+                .orElseThrow(() -> new UserError("The jclouds driver does not support provider \"" + id + "\". The supported providers are " + String.join(", ", ids()) + "."));
     }
 
-    /** Whether the environment has everything that its credentials need. */
+    /** Returns whether the environment sets every variable that this provider's credentials require. */
     boolean usable(Map<String, String> environment) {
-        List<String> variables = new ArrayList<>(properties().values());
+        List<String> variables = new ArrayList<>(propertyVariables().values());
         variables.addAll(List.of(identity, credential, endpoint));
         variables.removeIf(variable -> variable.isEmpty() || variable.equals("OS_PROJECT_DOMAIN_NAME"));
         return variables.stream()
@@ -80,14 +79,14 @@ enum JcloudsProvider {
         return needed(environment, credential);
     }
 
-    /** Where the cloud is asked; empty where jclouds knows it. */
+    /** Returns the API endpoint from the environment, or empty if jclouds has a built-in endpoint for this provider. */
     Optional<String> endpoint(Map<String, String> environment) {
         return endpoint.isEmpty() ? Optional.empty() : Optional.of(needed(environment, endpoint));
     }
 
     Properties properties(Map<String, String> environment) {
         Properties given = new Properties();
-        properties().forEach((property, variable) -> given.setProperty(property, needed(environment, variable)));
+        propertyVariables().forEach((property, variable) -> given.setProperty(property, needed(environment, variable)));
         if (this == OPENSTACK) {
             given.setProperty("jclouds.keystone.version", "3");
             given.setProperty("jclouds.keystone.scope", "project:" + needed(environment, "OS_PROJECT_NAME"));
@@ -101,8 +100,7 @@ enum JcloudsProvider {
             return "Default";
         }
         if (value.isBlank()) {
-            throw new UserError("The environment has no " + variable + ", which the provider " + id
-                    + " of the driver jclouds needs; type: export " + variable + "=...");
+            throw new UserError("Environment variable " + variable + " is not set. Provider " + id + " of the jclouds driver requires it. Run `export " + variable + "=...`.");
         }
         return value;
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What may be written in {@code driver "jclouds" {}}, by what it means. */
+/** The schema of the {@code driver "jclouds" {}} block, and typed access to its values. */
 record JcloudsSettings(Entries written) {
 
     private static final String USUAL_USER = "skep";
@@ -81,7 +81,10 @@ record JcloudsSettings(Entries written) {
                 .intValue();
     }
 
-    /** The settings that make it this very machine, which are written on it, so that a lost record can be made good. */
+    /**
+     * Returns the non-secret settings that force replacement when they change. They are stored in the machine's
+     * metadata so that a lost state can be recovered.
+     */
     Map<String, String> lasting() {
         TreeMap<String, String> lasting = new TreeMap<>();
         for (Attribute attribute : SCHEMA.attributes()) {
@@ -92,7 +95,7 @@ record JcloudsSettings(Entries written) {
         return lasting;
     }
 
-    /** Reads one that {@link #lasting} wrote. */
+    /** Parses a value returned by {@link #lasting}. */
     static Value read(String name, String text) {
         boolean number = name.equals("cpus") || name.equals("memory");
         return number ? Numeric.spelled(text) : Values.text(text);
@@ -101,6 +104,6 @@ record JcloudsSettings(Entries written) {
     static List<String> problems(Entries settings) {
         boolean both = !(settings.get("hardware") instanceof Value.Nothing)
                 && !(settings.get("cpus") instanceof Value.Nothing && settings.get("memory") instanceof Value.Nothing);
-        return both ? List.of("The hardware settles cpus and memory: write either the hardware or these.") : List.of();
+        return both ? List.of("hardware already determines cpus and memory. Set either hardware, or cpus and memory.") : List.of();
     }
 }

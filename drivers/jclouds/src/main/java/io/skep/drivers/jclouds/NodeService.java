@@ -4,19 +4,19 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Map;
 
-/** The machines of one cloud. */
+/** Lists, creates, starts and destroys the machines of one cloud. */
 interface NodeService {
 
-    /** All that are there; never an empty list because a read failed. */
+    /** Returns all machines. A failed read throws; it never produces an empty list. */
     List<CloudNode> list() throws RemoteException, InterruptedException;
 
-    /** Makes one and waits until it runs. */
+    /** Creates a machine and waits until it is running. */
     void make(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
             throws RemoteException, InterruptedException;
 
-    /** Starts one that was stopped. */
+    /** Starts a stopped machine. */
     void start(String id) throws RemoteException, InterruptedException;
 
-    /** Removes one and waits until it is gone; to find it gone is success. */
+    /** Destroys a machine and waits until it is gone. Succeeds if the machine no longer exists. */
     void destroy(String id) throws RemoteException, InterruptedException;
 }

@@ -6,18 +6,18 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Keeps jclouds from writing to any log: its lines hold what was asked with all its arguments, and among them are the keys of clouds and the
- * private keys of hosts. Its own module for no logging would not do, because that writes errors to standard error.
+ * Disables all jclouds logging. Its log lines contain each request with its arguments, including cloud credentials and
+ * private host keys. jclouds' own null logging module is not sufficient, because it writes errors to standard error.
  */
 final class SilentLoggingModule {
 
-    /** Held on to, because a logger that nobody holds is forgotten together with its level. */
+    /** Strong references to the loggers. An unreferenced logger is garbage collected and loses its level. */
     private static final List<Logger> SILENT =
             Stream.of("jclouds", "org.jclouds").map(Logger::getLogger).toList();
 
     private SilentLoggingModule() {}
 
-    /** Called before a cloud is opened. */
+    /** Turns the jclouds loggers off. Must be called before a client is created. */
     static void keep() {
         SILENT.forEach(logger -> logger.setLevel(Level.OFF));
     }

@@ -7,19 +7,19 @@ import org.jclouds.cloudstack.compute.options.CloudStackTemplateOptions;
 import org.jclouds.compute.options.TemplateOptions;
 import org.jclouds.openstack.nova.v2_0.compute.options.NovaTemplateOptions;
 
-/** Hands cloud-init's user data to a machine that is to be made; each cloud has an option of its own for it. */
+/** Sets the cloud-init user data for a new machine. Each cloud has its own template option for this. */
 interface UserDataOption {
 
-    /** The way of each cloud that {@link JcloudsProvider} lists. */
+    /** The implementation for the clouds listed in {@link JcloudsProvider}. */
     UserDataOption OF_CLOUDS = (options, userData) -> {
         byte[] bytes = userData.getBytes(StandardCharsets.UTF_8);
         switch (options) {
             case NovaTemplateOptions nova -> nova.userData(bytes);
             case CloudStackTemplateOptions stack -> stack.userData(bytes);
-            // Azure wants it encoded, and jclouds leaves that to its caller.
+            // Azure requires Base64, and jclouds leaves the encoding to its caller.
             case AzureTemplateOptions azure ->
                 azure.customData(Base64.getEncoder().encodeToString(bytes));
-            default -> throw new IllegalStateException("no way to hand user data to " + options.getClass());
+            default -> throw new IllegalStateException("cannot set user data on " + options.getClass());
         }
     };
 

@@ -1,4 +1,7 @@
-/** Hosts of clouds that have no driver of their own, through Apache jclouds. Only {@link io.skep.drivers.jclouds.ComputeServiceNodes} and what it uses name its classes. */
+/**
+ * The driver for clouds that have no dedicated driver, based on Apache jclouds. Only {@link
+ * io.skep.drivers.jclouds.ComputeServiceNodes} and the classes it uses refer to jclouds types.
+ */
 @NullMarked
 package io.skep.drivers.jclouds;
 

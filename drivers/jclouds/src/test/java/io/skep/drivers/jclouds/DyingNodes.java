@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Asks a cloud and dies after a number of acts that changed something. */
+/** A {@link NodeService} that simulates a killed process after a given number of mutating calls. */
 record DyingNodes(NodeService real, AtomicInteger left) implements NodeService {
 
     private void done(String act) {
@@ -24,7 +24,7 @@ record DyingNodes(NodeService real, AtomicInteger left) implements NodeService {
     public void make(String name, Map<String, String> metadata, String userData, JcloudsSettings settings)
             throws RemoteException, InterruptedException {
         real.make(name, metadata, userData, settings);
-        done("make " + name);
+        done("create " + name);
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract on the cloud in memory with which jclouds tests itself. */
+/** Runs the driver contract against the in-memory stub provider that jclouds uses for its own tests. */
 class JcloudsDriverTest extends DriverContract {
 
     private final StubCloud cloud = new StubCloud();
@@ -73,7 +73,7 @@ class JcloudsDriverTest extends DriverContract {
     }
 
     @Test
-    void the_last_host_leaves_the_login_key_to_one_that_is_on_its_way() throws Exception {
+    void destroying_the_last_host_keeps_the_ssh_key_for_a_host_being_created() throws Exception {
         create();
         Site site = sites().site(settings());
         ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
@@ -94,12 +94,12 @@ class JcloudsDriverTest extends DriverContract {
         assertThat(driver().find(site, sites().tag("beta"))).map(Found::ready).contains(true);
     }
 
-    /** A cloud that does not answer. */
+    /** A cloud that does not respond. */
     private record Silent() implements NodeService {
 
         @Override
         public List<CloudNode> list() throws RemoteException {
-            throw new RemoteException("CloudStack does not answer", true);
+            throw new RemoteException("CloudStack did not respond", true);
         }
 
         @Override
@@ -113,7 +113,7 @@ class JcloudsDriverTest extends DriverContract {
     }
 
     @Test
-    void a_cloud_that_does_not_answer_hides_no_machine_of_another() throws Exception {
+    void an_unreachable_cloud_does_not_hide_the_machines_of_another() throws Exception {
         Found host = create();
         Map<String, String> both = Map.of(
                 "CLOUDSTACK_KEY", "k",
@@ -132,11 +132,11 @@ class JcloudsDriverTest extends DriverContract {
         assertThat(driver.ours(listing)).singleElement().satisfies(tagged -> {
             assertThat(tagged.host().id()).isEqualTo(host.id());
         });
-        assertThat(unasked).containsExactly("CloudStack does not answer");
+        assertThat(unasked).containsExactly("CloudStack did not respond");
     }
 
     @Test
-    void what_the_environment_lacks_is_told_with_what_to_type() {
+    void a_missing_environment_variable_is_reported_with_the_command_to_set_it() {
         Driver driver = new JcloudsDriver(Map.of("CLOUDSTACK_KEY", "k"));
         Map<String, Value> stack = Map.of("provider", Values.text("cloudstack"));
         assertThatThrownBy(() -> driver.find(sites().site(stack), sites().tag("alpha")))

@@ -18,12 +18,12 @@ import org.jclouds.compute.options.TemplateOptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every provider that is listed is there, and takes what skep has to tell a machine. */
+/** Verifies that every listed provider is available and accepts the user data that skep passes to a machine. */
 class JcloudsProviderTest {
 
     private static final String SECRET = "secret-word";
 
-    /** Nobody answers there. */
+    /** An endpoint on which nothing listens. */
     private static final String NOWHERE = "http://127.0.0.1:1/";
 
     private static Map<String, String> environment() {
@@ -48,18 +48,18 @@ class JcloudsProviderTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_listed_provider_opens_and_takes_user_data(JcloudsProvider provider) {
+    void every_provider_opens_and_accepts_user_data(JcloudsProvider provider) {
         assertThat(provider.usable(environment())).isTrue();
         ComputeServiceNodes nodes = (ComputeServiceNodes) ComputeServiceNodes.open(provider, Optional.empty(), environment());
         TemplateOptions options = nodes.service().templateOptions();
-        nodes.start().tell(options, "#cloud-config");
+        nodes.userDataOption().tell(options, "#cloud-config");
         assertThat(options).isNotEqualTo(nodes.service().templateOptions());
     }
 
-    // Azure's login is at a fixed place in the world.
+    // Azure is excluded because its login endpoint is a fixed public URL.
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AZURE")
-    void a_cloud_that_does_not_answer_is_no_empty_cloud_and_no_secret_gets_out(JcloudsProvider provider) {
+    void an_unreachable_cloud_fails_the_listing_without_leaking_secrets(JcloudsProvider provider) {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         PrintStream usual = System.err;
         Handler handler = new StreamHandler(written, new SimpleFormatter());

@@ -9,10 +9,10 @@ import java.io.InputStream;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
-/** Planning and help must not pay for jclouds, and work where its jars are not there yet. */
+/** Verifies that planning and help do not load jclouds, so they stay fast and work before its JARs are available. */
 class NothingLoadedTest {
 
-    /** Defines the driver's own classes anew, and has no class of jclouds. */
+    /** Reloads the driver's own classes and refuses to load any jclouds class. */
     private static final class WithoutJclouds extends ClassLoader {
         WithoutJclouds() {
             super(JcloudsDriver.class.getClassLoader());
@@ -46,7 +46,7 @@ class NothingLoadedTest {
     }
 
     @Test
-    void the_driver_tells_what_it_is_without_any_class_of_jclouds() {
+    void the_driver_describes_itself_without_loading_jclouds() {
         Driver driver = ServiceLoader.load(Driver.class, new WithoutJclouds()).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(each -> each.name().equals("jclouds"))

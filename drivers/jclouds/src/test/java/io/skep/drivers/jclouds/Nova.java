@@ -19,8 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keystone v3 and Nova 2.1 in this process, reached over HTTP, with the documents of their API references as far as jclouds reads them. As the real
- * one, it lets servers share a name, and resumes only those that are suspended. One thread serves all.
+ * An in-process mock of Keystone v3 and Nova 2.1, served over HTTP. Responses follow the API references as far as
+ * jclouds reads them. Like the real Nova, it allows duplicate server names and resumes only suspended servers. Requests
+ * are handled one at a time.
  */
 final class Nova implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
@@ -55,9 +56,12 @@ final class Nova implements AutoCloseable {
     }
 
     final Map<String, ObjectNode> servers = new ConcurrentSkipListMap<>();
-    /** What was asked for, for each server that was made. */
+    /** The request body for each server that was created. */
     final List<JsonNode> asked = new CopyOnWriteArrayList<>();
-    /** What is heard of the next server that is made in place of the answer: a status, or 0 for nothing at all. */
+    /**
+     * Replaces the responses to the next successful create requests. Each entry is an HTTP status, or 0 for no response
+     * at all.
+     */
     final Queue<Integer> losses = new ConcurrentLinkedQueue<>();
 
     private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -77,7 +81,7 @@ final class Nova implements AutoCloseable {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
-    /** A server that runs from now on. */
+    /** Adds a server that is already running. */
     ObjectNode add(String name) {
         int number = numbers.incrementAndGet();
         ObjectNode server = JSON.createObjectNode()

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The driver keeps the contract through all of jclouds' code for OpenStack, down to HTTP. */
+/** Runs the driver contract through jclouds' full OpenStack implementation, against a mock HTTP server. */
 class NovaTest extends DriverContract {
     private final Nova nova = new Nova();
     private final NodeService nodes = ComputeServiceNodes.open(JcloudsProvider.OPENSTACK, Optional.empty(), nova.environment());
@@ -77,7 +77,7 @@ class NovaTest extends DriverContract {
     }
 
     @Test
-    void a_server_is_asked_for_as_it_is_written() throws Exception {
+    void requests_a_server_with_the_configured_settings() throws Exception {
         create();
 
         JsonNode asked = nova.asked.getFirst();
@@ -91,7 +91,7 @@ class NovaTest extends DriverContract {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 504})
-    void an_answer_that_is_lost_makes_no_second_server(int heard) throws Exception {
+    void a_lost_response_creates_no_duplicate_server(int heard) throws Exception {
         nova.losses.add(heard);
 
         assertThat(create().ready()).isTrue();
@@ -99,7 +99,7 @@ class NovaTest extends DriverContract {
     }
 
     @Test
-    void a_server_that_was_shut_down_is_started_by_create() throws Exception {
+    void create_starts_a_server_that_was_shut_off() throws Exception {
         Found host = create();
         nova.servers.values().forEach(server -> server.put("status", "SHUTOFF"));
 
@@ -109,7 +109,7 @@ class NovaTest extends DriverContract {
     @Tag("slow")
     @Tag("clouds")
     @Test
-    void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("jclouds", folder, nova.environment())
                 .run(text -> text.replace("\"cloudstack\"", "\"openstack-nova\""), this::objects);
     }

@@ -9,16 +9,16 @@ import org.jclouds.compute.domain.NodeMetadata;
 import org.jclouds.compute.options.TemplateOptions;
 import org.jclouds.compute.stub.StubApiMetadata;
 
-/** The cloud in memory that jclouds itself is tested with. */
+/** The in-memory stub provider that jclouds uses for its own tests. */
 final class StubCloud {
 
-    // Machines belong to an identity.
+    // The stub stores machines per identity, so a unique identity isolates each test.
     final ComputeService service = ContextBuilder.newBuilder(new StubApiMetadata())
             .credentials("cloud" + System.nanoTime(), "unused")
             .buildView(ComputeServiceContext.class)
             .getComputeService();
 
-    /** The machines as the driver sees them. This cloud has no room for user data. */
+    /** Returns the driver's view of this cloud. The stub does not support user data. */
     NodeService nodes() {
         return new ComputeServiceNodes(JcloudsProvider.OPENSTACK, service, (options, userData) -> {});
     }
