@@ -25,18 +25,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Every kind of place a state can be kept in, and the way from a topology's words to a store. */
+/** Lists the supported backend types and creates the state store that a topology's {@code state} block selects. */
 public final class Backends {
-    /** The remote ones. A new one is a line here and a folder beside this one. */
+    /** The remote backend types. To add one, create a package for it and list it here. */
     private static final List<BackendType> TYPES = List.of(new PostgresBackendType(), new S3BackendType(), new HttpBackendType());
 
 
     private Backends() {}
 
     /**
-     * The store of a topology.
+     * Creates the state store of a topology: a local one unless the settings name a remote backend.
      *
-     * @param around {@link Asked} without words
+     * @param around the result of {@link #around}, which has no backend attributes yet
      */
     public static BackendStateStore of(StateSettings settings, Path ownFolder, StateCodec texts, Asked around) {
         Optional<StateSettings.Place> place = settings.place();
@@ -78,16 +78,13 @@ public final class Backends {
     }
 
     /**
-     * Earlier releases used the directory's name as the key, so each checkout got a state, and a cluster, of its own. A state that was applied
-     * still opens. One that a mere plan created (serial 0) does not count, and no new one is created.
+     * Rejects a state that is keyed by the directory name unless it was already applied, in which case it warns.
+     * Earlier releases used that key, so each checkout got a state, and a cluster, of its own. A state that only a plan
+     * created (serial 0) does not count as applied.
      */
     private static void acceptOnlyExistingState(RemoteStateStore store, StateSettings settings) {
         if (store.generations().newest().orElse(0L) == 0) {
-            throw new UserError("The topology has no name, so its state in the "
-                    + settings.place().orElseThrow().type()
-                    + " backend would depend on the name of this directory, and each checkout would create a cluster of its own."
-                    + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster exists already,"
-                    + " use the name of the directory that it was applied from.");
+            throw new UserError("The topology has no name, so its state in the " + settings.place().orElseThrow().type() + " backend would depend on the name of this directory," + " and each checkout would create a cluster of its own." + " Nothing was changed. Add skep { name = \"...\" } to the topology. If the cluster already exists," + " use the name of the directory that it was applied from.");
         }
         store.warn("The state in " + store.place()
                 + " is stored under the name of this directory, so a checkout with another name"
@@ -109,20 +106,14 @@ public final class Backends {
                 .findFirst()
                 .orElseThrow(() -> {
                     List<String> known = TYPES.stream().map(BackendType::name).toList();
-                    return new UserError("A state cannot be kept in \"" + name + "\". Known are "
-                            + String.join(", ", known)
-                            + " and, where nothing is said, the folder .skep."
-                            + NameSuggester.hint(name, known).map(hint -> " " + hint).orElse(""));
+                    return new UserError("Unknown state backend \"" + name + "\". The supported backends are " + String.join(", ", known) + ". Without a backend block, the state is stored in the .skep directory." + NameSuggester.hint(name, known).map(hint -> " " + hint).orElse(""));
                 });
     }
 
     private static void check(BackendType type, Map<String, String> words) {
         for (String word : words.keySet()) {
             if (!type.attributes().contains(word)) {
-                throw new UserError("The block " + type.name() + " of the state has no \"" + word + "\"."
-                        + NameSuggester.hint(word, type.attributes())
-                                .map(hint -> " " + hint)
-                                .orElse(""));
+                throw new UserError("The " + type.name() + " backend has no attribute \"" + word + "\"." + NameSuggester.hint(word, type.attributes()).map(hint -> " " + hint).orElse(""));
             }
         }
         String missing = type.required().stream()
@@ -130,11 +121,11 @@ public final class Backends {
                 .sorted()
                 .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
-            throw new UserError("The block " + type.name() + " of the state needs: " + missing + ".");
+            throw new UserError("The " + type.name() + " backend is missing required attributes: " + missing + ".");
         }
     }
 
-    /** What is around, for {@link #of}. */
+    /** Returns the part of a backend's configuration that does not come from the topology, for {@link #of}. */
     public static Asked around(Map<String, String> environment, Path home, Pace pace) {
         return new Asked(new TreeMap<>(), "", StateSettings.DEFAULT_WORKSPACE, environment, home, pace);
     }

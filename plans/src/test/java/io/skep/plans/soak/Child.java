@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Another process that runs a main class of the tests. Closing it kills it. */
+/** A child JVM that runs a main class from the test class path. Closing it kills the process. */
 public final class Child implements AutoCloseable {
     private final Process process;
     private final BufferedReader said;
@@ -42,7 +42,7 @@ public final class Child implements AutoCloseable {
         return process.pid();
     }
 
-    /** The next line it says; the text "(end)" when it says no more. */
+    /** Returns the next line of its output, or "(end)" at the end of the output. */
     public String line() {
         try {
             String line = said.readLine();
@@ -52,7 +52,7 @@ public final class Child implements AutoCloseable {
         }
     }
 
-    /** Tells it a line. */
+    /** Writes a line to its standard input. */
     public void tell(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -62,7 +62,7 @@ public final class Child implements AutoCloseable {
         }
     }
 
-    /** Sends it a signal by name: {@code STOP}, {@code CONT}, {@code KILL}. */
+    /** Sends a signal by name, such as {@code STOP}, {@code CONT} or {@code KILL}. */
     public void signal(String name) {
         try {
             new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
@@ -76,11 +76,11 @@ public final class Child implements AutoCloseable {
         }
     }
 
-    /** Waits for its end and gives its exit value. */
+    /** Waits until the process exits and returns its exit code. */
     public int ended() {
         try {
             if (!process.waitFor(1, TimeUnit.HOURS)) {
-                throw new IllegalStateException("process " + process.pid() + " does not end");
+                throw new IllegalStateException("process " + process.pid() + " did not exit");
             }
             return process.exitValue();
         } catch (InterruptedException stopped) {

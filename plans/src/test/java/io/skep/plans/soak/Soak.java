@@ -1,20 +1,22 @@
 package io.skep.plans.soak;
 
-/** How long the long tests are: short among all tests, full with {@code -Dskep.soak=true}, as {@code ./dev soak} asks. */
+/**
+ * Sizes the soak tests: short in a normal run, and full with {@code -Dskep.soak=true}, which {@code ./dev soak} sets.
+ */
 public final class Soak {
     private Soak() {}
 
-    /** One of two sizes. */
+    /** Returns {@code full} in a full soak run, and {@code normal} otherwise. */
     public static int size(int usual, int full) {
         return Boolean.getBoolean("skep.soak") ? full : usual;
     }
 
-    /** The seed of a run; another one with {@code -Dskep.seed}. */
+    /** Returns the random seed, which {@code -Dskep.seed} overrides. */
     public static long seed() {
         return Long.getLong("skep.seed", 20_261_121L);
     }
 
-    /** A figure for whoever asked for the full size. */
+    /** Prints a result, in a full soak run only. */
     public static void report(String figure) {
         if (Boolean.getBoolean("skep.soak")) {
             System.out.println("soak: " + figure);

@@ -7,7 +7,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Two numbers that outlive the process that sets them, without any write of its own that could be cut short: a file in memory. */
+/**
+ * Two numbers in a memory-mapped file. They outlive the process that sets them, and a kill cannot leave them half
+ * written.
+ */
 public final class Tally {
     private final MappedByteBuffer memory;
 
@@ -20,7 +23,7 @@ public final class Tally {
         }
     }
 
-    /** Sets both in one store. */
+    /** Sets both numbers with a single memory write. */
     public void set(long first, int second) {
         memory.putLong(0, first << Integer.SIZE | second);
     }

@@ -19,9 +19,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a state was kept in format 1: {@code state.json} beside {@code journal.jsonl}, and a copy of each from before. */
+/**
+ * Reads and retires a local state in format 1: {@code state.json}, {@code journal.jsonl}, and a backup of each,
+ * directly in the data directory.
+ */
 final class LayoutV1 {
-    /** Read by people and by an older skep, which refuses whatever has a format it does not know. */
+    /**
+     * Replaces {@code state.json} after the upgrade. It points users to the new location, and an older skep rejects its
+     * format version.
+     */
     private static final byte[] NOTE =
             ("{\n  \"format_version\" : 2,\n  \"about\" : \"The state is in the folder state beside"
                             + " this file. skep state pull prints it.\"\n}\n")
@@ -39,12 +45,11 @@ final class LayoutV1 {
         this.texts = texts;
     }
 
-    /** The state in format 1; none where there is no trace of one. */
+    /** Loads the state in format 1, or returns empty if none of its files exist. */
     Optional<State> state() {
         Optional<byte[]> bytes = bytes(snapshot);
         if (bytes.isPresent() && Arrays.equals(bytes.get(), NOTE)) {
-            throw new UserError("Everything in " + folder.resolve("state")
-                    + " is gone. Nothing was changed. Restore the folder from a copy; without one, type: skep recover");
+            throw new UserError("All state files in " + folder.resolve("state") + " are missing. Nothing was changed." + " Restore the directory from a backup. If you have none, run `skep recover`.");
         } else if (bytes.isEmpty()) {
             mustHaveNoTrace();
             return Optional.empty();
@@ -52,7 +57,7 @@ final class LayoutV1 {
         return Optional.of(replayed(texts.snapshot(bytes.get(), snapshot.toString())));
     }
 
-    /** What can still be read of a state in format 1: the snapshot without its journal, or the copy of the one before. */
+    /** Returns the snapshot without its journal, or the backup snapshot if the snapshot is unreadable. */
     SalvageResult salvaged() {
         List<String> remarks = new ArrayList<>();
         for (String name : List.of("state.json", "state.backup.json")) {
@@ -61,19 +66,19 @@ final class LayoutV1 {
                         .filter(bytes -> !Arrays.equals(bytes, NOTE))
                         .map(bytes -> texts.snapshot(bytes, name));
                 if (state.isPresent()) {
-                    remarks.add("Took " + name + " of format 1, without its journal.");
+                    remarks.add("Read " + name + " (format 1) without its journal.");
                     return new SalvageResult(state, false, remarks);
                 }
             } catch (NewerFormatException newer) {
                 throw newer;
             } catch (UserError damaged) {
-                remarks.add(damaged.getMessage()); // the older copy may still be whole
+                remarks.add(damaged.getMessage()); // the backup may still be intact
             }
         }
         return new SalvageResult(Optional.empty(), false, remarks);
     }
 
-    /** Leaves the note in place of the snapshot. The old files stay beside it under other names. */
+    /** Replaces the snapshot with {@link #NOTE}. The old files are preserved under the prefix {@code format-1.}. */
     void replace() {
         if (bytes(snapshot).filter(bytes -> Arrays.equals(bytes, NOTE)).isPresent()) {
             return;
@@ -91,8 +96,7 @@ final class LayoutV1 {
     private void mustHaveNoTrace() {
         for (String trace : List.of("state.backup.json", "journal.jsonl", "journal.previous.jsonl")) {
             if (Files.exists(folder.resolve(trace))) {
-                throw new UserError(snapshot + " is missing, but " + trace + " is there. Nothing was changed."
-                        + " Restore it from a copy; to go on with what can still be read, type: skep recover");
+                throw new UserError(snapshot + " is missing, but " + trace + " exists. Nothing was changed." + " Restore it from a backup, or run `skep recover` to continue with what is still readable.");
             }
         }
     }
@@ -107,8 +111,7 @@ final class LayoutV1 {
         for (JournalCodec.Line line : lines) {
             if (line.entry() instanceof JournalEntry.Opened opened
                     && !opened.lineage().equals(base.lineage())) {
-                throw new UserError(journal + " belongs to another state than " + snapshot
-                        + ". Nothing was changed. Restore both from the same copy.");
+                throw new UserError(journal + " belongs to a different state than " + snapshot + ". Nothing was changed. Restore both from the same backup.");
             } else if (line.serial() > base.serial()) {
                 ledger.enter(line.serial(), line.entry());
             }

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file that grows. It is written through a plain stream and not a channel: a channel is closed for good when a thread that writes to it
- * is interrupted, and steps are interrupted.
+ * Appends durably to a local file. It uses a stream instead of a channel because steps get interrupted, and an
+ * interrupt closes a channel permanently.
  */
 final class LocalAppender implements Appender {
     private final Path file;
@@ -22,7 +22,7 @@ final class LocalAppender implements Appender {
         this.stream = stream;
     }
 
-    /** A new file; empty where there is one. */
+    /** Creates the file, or returns empty if it already exists. */
     static Optional<Appender> create(Path file) {
         try {
             FileOutputStream stream = AtomicFile.create(file);
@@ -31,7 +31,7 @@ final class LocalAppender implements Appender {
         } catch (FileAlreadyExistsException taken) {
             return Optional.empty();
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot make " + file + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("Cannot create " + file + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -46,7 +46,7 @@ final class LocalAppender implements Appender {
         }
     }
 
-    /** A line may have been written in part: nothing may follow it. */
+    /** Closes the stream so that nothing is appended after a line that may be incomplete. */
     private void giveUp(IOException failed) {
         try {
             stream.close();

@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A shelf that is a folder: one file a name, for its owner's eyes only. What is written whole is written under a name that begins with a
- * dot, and given its own name when it is whole: by a hard link where nothing may have the name yet.
+ * A backend that stores each object as a file in one directory, readable only by its owner. An object is written to a
+ * hidden temporary file first and published when it is complete: by a hard link if the name must not exist yet,
+ * otherwise by a rename.
  */
 public final class LocalBackend implements Backend {
     private static final Duration LEFT_FOR = Duration.ofHours(1);
@@ -33,7 +34,7 @@ public final class LocalBackend implements Backend {
 
     private final Path folder;
 
-    /** A shelf in a folder, which is made when it is first needed. */
+    /** Creates a backend for a directory. The directory is created on the first write. */
     public LocalBackend(Path folder) {
         this.folder = folder.toAbsolutePath().normalize();
     }
@@ -52,7 +53,7 @@ public final class LocalBackend implements Backend {
         } catch (NoSuchFileException nothingYet) {
             return Collections.emptySortedSet();
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the folder " + folder + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("Cannot read the directory " + folder + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -64,7 +65,7 @@ public final class LocalBackend implements Backend {
     @Override
     public Optional<byte[]> read(String name) {
         Path file = folder.resolve(name);
-        // No channel: an interrupt would close it.
+        // Use a stream, because an interrupt would close a channel.
         try (FileInputStream stream = new FileInputStream(file.toFile())) {
             return Optional.of(stream.readAllBytes());
         } catch (FileNotFoundException missing) {
@@ -87,7 +88,7 @@ public final class LocalBackend implements Backend {
         return kept;
     }
 
-    /** What a killed process left half written goes when nobody can be at it any more. */
+    /** Deletes temporary files that a killed process left behind, once they are too old to be in use. */
     private void sweep() {
         FileTime old = FileTime.from(Instant.now().minus(LEFT_FOR));
         try (Stream<Path> files = Files.list(folder)) {
@@ -97,9 +98,9 @@ public final class LocalBackend implements Backend {
                 }
             }
         } catch (NoSuchFileException goneMeanwhile) {
-            return; // another process sweeps too
+            return; // another process is cleaning up too
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot tidy the folder " + folder + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("Cannot clean up the directory " + folder + ": " + failed.getMessage(), failed);
         }
     }
 
@@ -209,7 +210,7 @@ public final class LocalBackend implements Backend {
         try {
             Files.createDirectories(folder);
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot make the folder " + folder + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("Cannot create the directory " + folder + ": " + failed.getMessage(), failed);
         }
     }
 }

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The operating system's lock on a file, which dies with its holder. No other code opens that file, for closing it anywhere in this process
- * would give the lock up unnoticed.
+ * An operating system lock on a file, which is released when its process ends. No other code may open that file,
+ * because closing it anywhere in this process would silently release the lock.
  */
 final class LocalFileLock implements Gate {
-    /** Files locked by this very process, which the operating system would let in again. */
+    /** The files that this process has locked. The operating system does not exclude a process from its own locks. */
     private static final Set<Path> HERE = ConcurrentHashMap.newKeySet();
 
     private final Path file;
@@ -26,13 +26,13 @@ final class LocalFileLock implements Gate {
         this.channel = channel;
     }
 
-    /** Locks a file; {@code file} must always be spelled the same way. */
+    /** Locks a file, or returns empty if it is already locked. The same file must always be given by the same path. */
     static Optional<Gate> pass(Path file) {
         if (!HERE.add(file)) {
             return Optional.empty();
         }
         boolean locked = false;
-        // An interrupt would close the channel and with it the gate.
+        // An interrupt would close the channel and release the lock.
         boolean interrupted = Thread.interrupted();
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -59,7 +59,7 @@ final class LocalFileLock implements Gate {
         try {
             channel.close();
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot give up the lock on " + file + ": " + failed.getMessage(), failed);
+            throw new UncheckedIOException("Cannot release the lock on " + file + ": " + failed.getMessage(), failed);
         } finally {
             HERE.remove(file);
         }

@@ -18,14 +18,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A state in the folder {@code state} of skep's own folder. In format 1 it was in the folder itself: that is read where nothing newer is
- * there, and replaced by a note that an older skep refuses.
+ * Stores a state in the {@code state} subdirectory of skep's data directory. If that is empty, it reads a state in
+ * format 1 from the data directory itself. The first write replaces the format 1 snapshot with a notice that an older
+ * skep rejects.
  */
 public final class LocalStateStore extends BackendStateStore {
-    /** How many snapshots stay. */
+    /** The number of snapshots to retain. */
     public static final int GENERATIONS = 10;
 
-    /** How long a holder of the lock may stay silent. */
+    /** How long the lock stays valid without a heartbeat. */
     public static final Duration LEASE = Duration.ofSeconds(60);
 
     private final LayoutV1 formatOne;

@@ -1,4 +1,4 @@
-/** A state in a folder of the machine skep runs on: {@code state.json}, {@code journal.jsonl}, {@code lock}. */
+/** The local backend, which stores snapshots, journals and locks as files on the machine that runs skep. */
 @NullMarked
 package io.skep.plans.backends.local;
 

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A table. A name is added by an {@code INSERT} of its own transaction, and the primary key refuses the second. A gate is an advisory lock of
- * a session of its own, which the server opens again when that session ends, however it ends.
+ * A backend that stores objects as rows of one PostgreSQL table. Each object is added by an {@code INSERT} in its own
+ * transaction, and the primary key rejects a duplicate name. A process lock is an advisory lock on a dedicated session,
+ * which the server releases when that session ends for any reason.
  */
 public final class PostgresBackend implements RemoteBackend {
     private final PostgresSettings settings;
@@ -26,7 +27,7 @@ public final class PostgresBackend implements RemoteBackend {
     private final PostgresSession session;
     private final String table;
 
-    /** The state of these settings, asked for with what {@code PGUSER} and {@code PGPASSWORD} say. */
+    /** Creates a backend that authenticates with {@code PGUSER} and {@code PGPASSWORD} from the environment. */
     public PostgresBackend(PostgresSettings settings, Map<String, String> environment) {
         this.settings = settings;
         this.environment = Map.copyOf(environment);
@@ -116,7 +117,10 @@ public final class PostgresBackend implements RemoteBackend {
         return Optional.of(() -> leave(own));
     }
 
-    /** Whoever comes next finds the gate open at once: the server hears of the end of a connection only some time later. */
+    /**
+     * Unlocks explicitly so that the next process can lock at once. The server notices a closed connection only after a
+     * delay.
+     */
     private static void leave(PostgresSession own) {
         try {
             own.done(connection -> {
@@ -125,7 +129,7 @@ public final class PostgresBackend implements RemoteBackend {
                 }
             });
         } catch (IOException lost) {
-            // A lock goes with its connection.
+            // The lock is released when the connection ends.
         } finally {
             own.close();
         }

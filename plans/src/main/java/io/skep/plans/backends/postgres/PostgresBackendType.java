@@ -4,7 +4,7 @@ import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.RemoteBackend;
 import java.util.Set;
 
-/** {@code postgres { url = "postgresql://db.example.org/skep" }}. */
+/** The backend type for a block such as {@code postgres { url = "postgresql://db.example.org/skep" }}. */
 public final class PostgresBackendType implements BackendType {
     @Override
     public String name() {

@@ -12,7 +12,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
 import org.postgresql.Driver;
 
-/** One connection to the database, made when it is first needed and made again when it was lost. Used by one thread at a time. */
+/** One database connection, opened on first use and reopened after a failure. Concurrent calls are serialized. */
 final class PostgresSession {
     private static final String NO_SUCH_THING = "42P01";
     private static final String NO_SUCH_SCHEMA = "3F000";
@@ -32,7 +32,10 @@ final class PostgresSession {
         T done(Connection connection) throws SQLException;
     }
 
-    /** What the work gives. After a failure the connection is a new one. */
+    /**
+     * Runs the work and returns its result, creating the schema and the table if they are missing. A failure closes the
+     * connection.
+     */
     <T> T done(Work<T> work) throws IOException {
         turn.lock();
         try {
@@ -54,7 +57,7 @@ final class PostgresSession {
         }
     }
 
-    /** Ends the connection, if there is one. */
+    /** Closes the connection if it is open. */
     void close() {
         turn.lock();
         try {
@@ -73,7 +76,7 @@ final class PostgresSession {
         try {
             lost.abort(Runnable::run);
         } catch (SQLException gone) {
-            throw new IllegalStateException("the driver cannot let a connection go", gone);
+            throw new IllegalStateException("the JDBC driver cannot abort the connection", gone);
         }
     }
 
@@ -81,11 +84,11 @@ final class PostgresSession {
         if (connection.isEmpty()) {
             Connection made = new Driver().connect(settings.url(), properties);
             if (made == null) {
-                throw new UserError("The address of the state's database is none: " + settings.place());
+                throw new UserError("The URL of the state database is invalid: " + settings.place());
             }
             connection = Optional.of(made);
             try (Statement statement = made.createStatement()) {
-                // What is told as added must outlive a crash of the server, whatever its own setting is.
+                // An acknowledged write must survive a server crash, regardless of the server's default.
                 statement.execute("SET synchronous_commit = on");
             }
         }
@@ -115,14 +118,17 @@ final class PostgresSession {
         }
     }
 
-    /** Classes of SQLSTATE that no further try mends: wrong words, no right, no such database, wrong password. */
+    /**
+     * Converts a failure to a retryable exception.
+     *
+     * @throws UserError for the SQLSTATE classes that a retry cannot fix: syntax error or missing privilege (42),
+     *     failed authentication (28), unknown database (3D) and unsupported feature (0A)
+     */
     private IOException failure(SQLException failed) {
         String code = Optional.ofNullable(failed.getSQLState()).orElse("");
         if (code.startsWith("42") || code.startsWith("28") || code.startsWith("3D") || code.startsWith("0A")) {
             throw new UserError(
-                    "The database of the state, " + settings.place() + ", refused: " + message(failed)
-                            + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema "
-                            + settings.schema() + ", or CREATE on the database if that schema does not exist.",
+                    "The state database " + settings.place() + " rejected the request: " + message(failed) + ". Check PGUSER, PGPASSWORD and the user's privileges: skep needs USAGE and CREATE on the schema " + settings.schema() + ", or CREATE on the database if that schema does not exist.",
                     failed);
         }
         return new IOException(message(failed), failed);

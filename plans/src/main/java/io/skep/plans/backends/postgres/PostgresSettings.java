@@ -6,11 +6,11 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * Where the state is.
+ * The validated location of a state in PostgreSQL.
  *
- * @param url {@code postgresql://host:5432/database?sslmode=verify-full}; holds no user and no password
- * @param schema made when it is not there
- * @param state tells several states in one schema apart
+ * @param url a URL such as {@code postgresql://host:5432/database?sslmode=verify-full}, without a user or password
+ * @param schema the schema, which is created if it does not exist
+ * @param state the key that distinguishes this state from others in the schema
  */
 public record PostgresSettings(String url, String schema, String state) {
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,62}");
@@ -18,25 +18,24 @@ public record PostgresSettings(String url, String schema, String state) {
     public PostgresSettings {
         if (url.contains("@") || url.contains("password=")) {
             throw new UserError(
-                    "The address of the state's database must hold no user and no password: it stands in a file"
-                            + " that is kept. Give them with PGUSER and PGPASSWORD, or in ~/.pgpass.");
+                    "The URL of the state database must not contain a user or password, because it is stored in a file." + " Set PGUSER and PGPASSWORD, or use ~/.pgpass.");
         }
         url = url.replaceFirst("^(jdbc:)?postgres(ql)?:", "jdbc:postgresql:");
         if (!url.startsWith("jdbc:postgresql://")) {
-            throw new UserError("The address of the state's database looks like postgresql://host:5432/database.");
+            throw new UserError("The URL of the state database must have the form postgresql://host:5432/database.");
         }
         if (!NAME.matcher(schema).matches()) {
             throw new UserError(
-                    "\"" + schema + "\" is no name of a schema: it is of lower-case letters, digits and _.");
+                    "\"" + schema + "\" is not a valid schema name. Use only lowercase letters, digits and underscores.");
         }
     }
 
-    /** Without the driver's own words. */
+    /** Returns the location for messages, without the {@code jdbc:} prefix. */
     String place() {
         return url.substring("jdbc:".length()) + " (" + state + ")";
     }
 
-    /** What the driver is told beside the address; without a password it looks into {@code ~/.pgpass}. */
+    /** Returns the JDBC connection properties. Without a password, the driver reads {@code ~/.pgpass}. */
     static Properties properties(Map<String, String> environment) {
         Properties properties = new Properties();
         String user = environment.get("PGUSER");

@@ -1,4 +1,4 @@
-/** A state in a PostgreSQL database: one table, whose primary key says who was first. */
+/** The PostgreSQL backend. It uses one table, whose primary key decides between concurrent writers. */
 @NullMarked
 package io.skep.plans.backends.postgres;
 

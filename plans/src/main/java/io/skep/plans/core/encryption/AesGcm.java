@@ -11,7 +11,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** AES-256-GCM (NIST SP 800-38D): a random nonce of 12 bytes, the cipher text, a tag of 16 bytes. */
+/**
+ * Encrypts and decrypts with AES-256-GCM (NIST SP 800-38D). A message is a random 12-byte nonce, the ciphertext, and a
+ * 16-byte tag.
+ */
 final class AesGcm {
     static final int KEY_BYTES = 32;
 
@@ -29,7 +32,7 @@ final class AesGcm {
 
     static SecretKey key(byte[] bytes) {
         if (bytes.length != KEY_BYTES) {
-            throw new IllegalArgumentException("a key has " + KEY_BYTES + " bytes, not " + bytes.length);
+            throw new IllegalArgumentException("a key must have " + KEY_BYTES + " bytes, not " + bytes.length);
         }
         return new SecretKeySpec(bytes, "AES");
     }
@@ -42,11 +45,11 @@ final class AesGcm {
             System.arraycopy(sealed, 0, whole, NONCE_BYTES, sealed.length);
             return whole;
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has AES-256-GCM", impossible);
+            throw new IllegalStateException("every Java platform supports AES-256-GCM", impossible);
         }
     }
 
-    /** What was sealed; empty where the key is another one, or one bit of the bytes or of what they belong to. */
+    /** Returns the plaintext, or empty if the key is wrong or the message or its associated data was modified. */
     static Optional<byte[]> open(SecretKey key, byte[] whole, String belongsTo) {
         if (whole.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             return Optional.empty();
@@ -57,7 +60,7 @@ final class AesGcm {
         } catch (AEADBadTagException other) {
             return Optional.empty();
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has AES-256-GCM", impossible);
+            throw new IllegalStateException("every Java platform supports AES-256-GCM", impossible);
         }
     }
 

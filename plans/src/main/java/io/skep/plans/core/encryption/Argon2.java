@@ -10,8 +10,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How a key is made of a passphrase: Argon2id, version 1.3 (RFC 9106). What a file asks for is bounded, so that a forged one cannot make
- * skep use up the machine's memory or time.
+ * The parameters for deriving a key from a passphrase with Argon2id, version 1.3 (RFC 9106). Parameters read from a
+ * file are bounded, so a forged file cannot exhaust the machine's memory or CPU time.
  */
 record Argon2(int memoryKib, int passes, int lanes, String salt) {
     private static final String NAME = "argon2id";
@@ -21,7 +21,10 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
     private static final int MOST_LANES = 16;
     private static final int SALT_BYTES = 16;
 
-    /** The second choice of RFC 9106, section 4, with a new salt: 64 MiB, 3 passes, 4 lanes; about half a second. */
+    /**
+     * Returns the second recommended option of RFC 9106, section 4, with a new salt: 64 MiB, 3 passes, 4 lanes. A
+     * derivation takes about half a second.
+     */
     static Argon2 recommended() {
         return new Argon2(64 * 1024, 3, 4, Base64.getEncoder().encodeToString(AesGcm.random(SALT_BYTES)));
     }
@@ -36,7 +39,11 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
         return description;
     }
 
-    /** The parameters a file asks for; others than skep could have written are a {@link UserError}. */
+    /**
+     * Parses the parameters in a file's header.
+     *
+     * @throws UserError if skep could not have written them
+     */
     static Argon2 read(JsonNode description) {
         Argon2 asked = new Argon2(
                 description.path("memory_kib").asInt(0),
@@ -48,8 +55,7 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
                 && within(asked.passes, 1, MOST_PASSES)
                 && within(asked.lanes, 1, MOST_LANES);
         if (!usual) {
-            throw new UserError("It asks for a way to make the key that this skep refuses: " + description
-                    + ". Either a newer skep wrote it, or it was changed by somebody else.");
+            throw new UserError("It uses unsupported key derivation parameters: " + description + ". Either a newer version of skep wrote it, or it was modified.");
         }
         asked.saltBytes();
         return asked;
@@ -72,7 +78,7 @@ record Argon2(int memoryKib, int passes, int lanes, String salt) {
     private byte[] saltBytes() {
         byte[] bytes = Base64Decoder.bytes(salt).orElse(new byte[0]);
         if (!within(bytes.length, SALT_BYTES, 4 * SALT_BYTES)) {
-            throw new UserError("Its salt is no salt that skep wrote. It was changed by somebody else.");
+            throw new UserError("Its salt is invalid. The file was modified outside skep.");
         }
         return bytes;
     }

@@ -3,12 +3,12 @@ package io.skep.plans.core.encryption;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Reads Base64 that anybody may have written. */
+/** Decodes untrusted Base64 without throwing. */
 final class Base64Decoder {
 
     private Base64Decoder() {}
 
-    /** Empty where the text is no Base64. */
+    /** Returns the decoded bytes, or empty if the text is not valid Base64. */
     static Optional<byte[]> bytes(String text) {
         try {
             return Optional.of(Base64.getDecoder().decode(text));

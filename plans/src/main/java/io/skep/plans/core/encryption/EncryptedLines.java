@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Lines that are sealed one by one as they come, and opened together: the header first, then each line as the record of its number. A last
- * line that is torn stays so.
+ * Encrypts a journal line by line as it is written, and decrypts it as a whole. The stored form is a header followed by
+ * one numbered record per line. A truncated last line is still truncated after decryption.
  */
 public final class EncryptedLines {
-    /** Stands for a line that does not open; no line of a journal looks so. */
+    /** The placeholder for a line that cannot be decrypted. It is never a valid journal line. */
     private static final String UNREADABLE = "?";
 
     private final StateEncryption sealing;
@@ -18,13 +18,13 @@ public final class EncryptedLines {
     private Optional<EncryptionEnvelope> envelope = Optional.empty();
     private long sealed;
 
-    /** Seals the lines of one file from its first line on. */
+    /** Creates an encryptor for one file, starting at its first line. */
     public EncryptedLines(StateEncryption sealing, EncryptionContext place) {
         this.sealing = sealing;
         this.place = place;
     }
 
-    /** What to keep of the next lines, each with its line end; the same text where nothing is sealed. */
+    /** Returns the stored form of the next lines, each newline-terminated. Returns the input if encryption is off. */
     public synchronized String sealed(String lines) {
         if (!sealing.seals()) {
             return lines;
@@ -40,9 +40,9 @@ public final class EncryptedLines {
     }
 
     /**
-     * The lines in what is kept of them.
+     * Decrypts the stored form of a journal.
      *
-     * @param strict whether a line that does not open is an error, or counts as damaged where it stands
+     * @param strict whether a line that cannot be decrypted is an error; otherwise it is returned as a damaged line
      */
     public static byte[] opened(StateEncryption sealing, byte[] kept, String name, boolean strict) {
         String text = new String(kept, StandardCharsets.UTF_8);
@@ -51,7 +51,7 @@ public final class EncryptedLines {
         }
         int end = text.indexOf('\n');
         if (end < 0) {
-            return UNREADABLE.getBytes(StandardCharsets.UTF_8); // killed while the first line was written
+            return UNREADABLE.getBytes(StandardCharsets.UTF_8); // killed while writing the header
         }
         if (!StateEncryption.isSealed(text)) {
             sealing.refusePlain("journal", name);

@@ -1,11 +1,11 @@
 package io.skep.plans.core.encryption;
 
 /**
- * Where sealed records belong. Records open only in the place they were sealed for, so that none can be moved to another file, another
- * state or another moment.
+ * Identifies the file that encrypted records belong to. A record decrypts only in its own context, so it cannot be
+ * moved to another file, state or serial.
  *
- * @param kind {@code state}, {@code journal} or {@code plan}
- * @param lineage of the state
- * @param serial of the state, of the journal's apply, or of the state the plan was made for
+ * @param kind {@code state}, {@code journal}, {@code plan} or {@code keys}
+ * @param lineage the lineage of the state
+ * @param serial the serial of the state, of the journal's apply, or of the state that the plan was created for
  */
 public record EncryptionContext(String kind, String lineage, long serial) {}

@@ -7,8 +7,10 @@ import java.util.Optional;
 import javax.crypto.SecretKey;
 
 /**
- * The open seal of one file: its header, and what seals and opens its records. Made by {@link StateEncryption}. A record is bound to the whole
- * header and to its number, so that it opens nowhere else. Safe for any thread.
+ * The header and data key of one encrypted file, created by {@link StateEncryption}. Each record is bound to the entire
+ * header and to its record number, so it cannot be decrypted in any other position.
+ *
+ * <p>Thread-safe.
  */
 public final class EncryptionEnvelope {
     private final String header;
@@ -21,29 +23,32 @@ public final class EncryptionEnvelope {
         this.dataKey = dataKey;
     }
 
-    /** The first line of the file; in clear, without line end. */
+    /** Returns the first line of the file, which is unencrypted, without a line terminator. */
     public String header() {
         return header;
     }
 
-    /** Where the file belongs, as its header says; true once a record has been opened. */
+    /** Returns the context that the header declares. It can be trusted once a record has been decrypted. */
     public EncryptionContext place() {
         return place;
     }
 
-    /** A record on one line, without line end. No two records of a file may have the same number. */
+    /** Encrypts a record as one line without a line terminator. Record numbers must be unique within a file. */
     public String seal(long number, String text) {
         byte[] sealed = AesGcm.seal(dataKey, text.getBytes(StandardCharsets.UTF_8), belongsTo(number));
         return Base64.getEncoder().encodeToString(sealed);
     }
 
-    /** The record of a line; a changed or moved one is a {@link UserError} that names the file. */
+    /**
+     * Decrypts a record.
+     *
+     * @throws UserError naming the file, if the record was modified or moved
+     */
     public String open(long number, String line, String file) {
         Optional<byte[]> clear = Base64Decoder.bytes(line).flatMap(bytes -> AesGcm.open(dataKey, bytes, belongsTo(number)));
         return new String(
                 clear.orElseThrow(() ->
-                        new UserError(file + " was changed or mixed up by somebody without the key: record " + number
-                                + " does not belong where it stands. Nothing was changed. Restore it from a copy.")),
+                        new UserError(file + " was modified without the encryption key: record " + number + " was changed or moved. Nothing was changed. Restore the file from a backup.")),
                 StandardCharsets.UTF_8);
     }
 

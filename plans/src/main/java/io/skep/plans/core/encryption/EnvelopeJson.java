@@ -5,7 +5,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads small JSON objects that anybody may have written. */
+/** Parses small, untrusted JSON objects. Rejects duplicate keys and trailing tokens. */
 final class EnvelopeJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -14,7 +14,11 @@ final class EnvelopeJson {
 
     private EnvelopeJson() {}
 
-    /** Fails with a {@link tools.jackson.core.JacksonException}. */
+    /**
+     * Parses the text.
+     *
+     * @throws tools.jackson.core.JacksonException if it is invalid
+     */
     static JsonNode read(String text) {
         return MAPPER.readTree(text);
     }

@@ -22,15 +22,16 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A program of the user's as a source of keys: in front of a key service or a hardware token. It is started once for each request, reads
- * one JSON object from its input and writes one to its output:
+ * A key source that runs an external program, such as a client of a key management service or a hardware token. The
+ * program is started once per request. It reads one JSON object from standard input and writes one to standard output:
  *
- * <pre>
- * {"skep_key": 1, "act": "new"}                  -&gt; {"key": "32 bytes in Base64", "handle": anything that finds the key again}
- * {"skep_key": 1, "act": "open", "handle": ...}  -&gt; {"key": "the same 32 bytes"}
- * </pre>
+ * <ul>
+ * <li>{@code {"skep_key": 1, "act": "new"}} returns {@code {"key": K, "handle": H}}, where K is 32 bytes in Base64 and
+ *   H is any value that identifies the key.
+ * <li>{@code {"skep_key": 1, "act": "open", "handle": H}} returns {@code {"key": K}}.
+ * </ul>
  *
- * The handle is stored in clear. Keys pass through pipes only, never through arguments or files.
+ * <p>The handle is stored unencrypted. Keys pass only through pipes, never through arguments or files.
  */
 public final class KeyProgram implements KeySource {
     private static final String KIND = "program";
@@ -45,9 +46,11 @@ public final class KeyProgram implements KeySource {
     private Optional<Wrapping> current = Optional.empty();
 
     /**
-     * The program and its arguments, started in a folder, with a time limit for each of its answers.
+     * Creates a key source.
      *
-     * @param words not empty
+     * @param words the program and its arguments; must not be empty
+     * @param folder the program's working directory
+     * @param seconds the timeout for each response
      */
     public KeyProgram(List<String> words, Path folder, int seconds) {
         this.words = List.copyOf(words);
@@ -82,7 +85,7 @@ public final class KeyProgram implements KeySource {
         JsonNode answer = answer(request("new"));
         JsonNode handle = answer.path("handle");
         if (handle.isMissingNode() || handle.toString().length() > LARGEST_HANDLE) {
-            throw wrong("its answer has no \"handle\", or one of more than " + LARGEST_HANDLE + " characters");
+            throw wrong("its response has no \"handle\", or the handle is longer than " + LARGEST_HANDLE + " characters");
         }
         ObjectNode description = JsonNodeFactory.instance.objectNode();
         description.set(KIND, handle);
@@ -99,7 +102,7 @@ public final class KeyProgram implements KeySource {
         return Base64Decoder.bytes(answer.path("key").asString(""))
                 .filter(bytes -> bytes.length == AesGcm.KEY_BYTES)
                 .map(AesGcm::key)
-                .orElseThrow(() -> wrong("its answer has no \"key\" of " + AesGcm.KEY_BYTES + " bytes in Base64"));
+                .orElseThrow(() -> wrong("its response has no \"key\" of " + AesGcm.KEY_BYTES + " bytes in Base64"));
     }
 
     private JsonNode answer(ObjectNode request) {
@@ -110,18 +113,18 @@ public final class KeyProgram implements KeySource {
             tell(process, request);
             byte[] text = output.get(seconds, TimeUnit.SECONDS);
             if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-                throw wrong("it did not end within " + seconds + " s");
+                throw wrong("it did not exit within " + seconds + " s");
             }
             if (process.exitValue() != 0) {
-                throw wrong("it ended with code " + process.exitValue() + complaint(complaints.get()));
+                throw wrong("it exited with code " + process.exitValue() + complaint(complaints.get()));
             }
             return EnvelopeJson.read(new String(text, StandardCharsets.UTF_8));
         } catch (TimeoutException late) {
-            throw wrong("it did not answer within " + seconds + " s");
+            throw wrong("it did not respond within " + seconds + " s");
         } catch (ExecutionException unreadable) {
-            throw wrong("its answer cannot be read");
+            throw wrong("its response cannot be read");
         } catch (JacksonException noJson) {
-            throw wrong("its answer is not one JSON object");
+            throw wrong("its response is not a single JSON object");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw wrong("it was interrupted");
@@ -139,12 +142,12 @@ public final class KeyProgram implements KeySource {
         }
     }
 
-    /** A program that answers without reading what it was asked is welcome too. */
+    /** Writes the request. A program that responds without reading it is accepted. */
     private static void tell(Process process, ObjectNode request) {
         try (OutputStream input = process.getOutputStream()) {
             input.write((request + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException notRead) {
-            return; // it may answer all the same
+            return; // the program may still respond
         }
     }
 
@@ -166,10 +169,10 @@ public final class KeyProgram implements KeySource {
     }
 
     private UserError wrong(String why) {
-        return new UserError("The key program " + words.getFirst() + " gives no key: " + why + ".");
+        return new UserError("The key program " + words.getFirst() + " did not return a key: " + why + ".");
     }
 
-    /** Tells the program, not its arguments. */
+    /** Names the program but omits its arguments. */
     @Override
     public String toString() {
         return "the key program " + words.getFirst();

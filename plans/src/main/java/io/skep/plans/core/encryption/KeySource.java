@@ -4,19 +4,27 @@ import java.util.Optional;
 import javax.crypto.SecretKey;
 import tools.jackson.databind.JsonNode;
 
-/** Where the key that wraps data keys comes from. Asked at most once for the same key in one process. Safe for any thread. */
+/**
+ * Provides the key that wraps (encrypts) the data key of each file. A key is derived or fetched at most once per
+ * process.
+ *
+ * <p>Thread-safe.
+ */
 public sealed interface KeySource permits Passphrase, KeyProgram {
 
     /**
-     * A key, and what a file says of it so that it is found again. Never holds anything secret.
+     * A wrapping key and the information that identifies it.
      *
-     * @param description what is stored in clear beside the wrapped data key
+     * @param description stored unencrypted beside the wrapped data key; never contains a secret
      */
     record Wrapping(JsonNode description, SecretKey key) {}
 
-    /** The key for files that are written now. */
+    /** Returns the key for new files. */
     Wrapping forWriting();
 
-    /** The key that a file's description means; empty where it is not of this source's kind. It may still be another key. */
+    /**
+     * Returns the key for the description in a file's header, or empty if the description is for another kind of
+     * source. The returned key may still be the wrong one.
+     */
     Optional<SecretKey> forReading(JsonNode description);
 }

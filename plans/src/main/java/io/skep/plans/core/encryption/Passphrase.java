@@ -12,8 +12,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A passphrase as a source of keys. A key costs half a second to make, so the salt of a file that was opened is used again for the files
- * this process writes: each of those has a data key of its own.
+ * A key source that derives keys from a passphrase. A derivation takes half a second, so files that this process writes
+ * reuse the salt of a file that it has read. Each file still has its own data key.
  */
 public final class Passphrase implements KeySource {
     private static final String KIND = "passphrase";
@@ -24,15 +24,18 @@ public final class Passphrase implements KeySource {
     private final Map<String, SecretKey> made = new TreeMap<>();
     private Optional<Argon2> current = Optional.empty();
 
-    /** The passphrase; a short one, which is easily guessed, is a {@link UserError}. */
+    /**
+     * Creates a key source.
+     *
+     * @throws UserError if the passphrase is short enough to be guessed easily
+     */
     public Passphrase(String passphrase) {
         this(passphrase, Argon2::recommended);
     }
 
     Passphrase(String passphrase, Supplier<Argon2> afresh) {
         if (!isLongEnough(passphrase)) {
-            throw new UserError("The passphrase for the state is too short: it needs " + SHORTEST
-                    + " characters or more. Make one by: openssl rand -base64 24");
+            throw new UserError("The state passphrase is too short: it must have at least " + SHORTEST + " characters. Run `openssl rand -base64 24` to generate one.");
         }
         this.passphrase = passphrase.getBytes(StandardCharsets.UTF_8);
         this.afresh = afresh;
@@ -68,7 +71,7 @@ public final class Passphrase implements KeySource {
         return made.computeIfAbsent(parameters.toString(), _ -> parameters.key(passphrase));
     }
 
-    /** Tells nothing. */
+    /** Reveals nothing about the passphrase. */
     @Override
     public String toString() {
         return "a passphrase";

@@ -13,15 +13,18 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Whether and with which keys files are sealed. A sealed file is a header line of JSON, then one sealed record a line; a document is one
- * record. Safe for any thread.
+ * Defines whether files are encrypted, and with which keys. An encrypted file is a JSON header line followed by one
+ * encrypted record per line. A document is a single record.
  *
- * @param key seals what is written; where there is none, files are written in clear
- * @param fallbacks open what was sealed before, too
- * @param plain whether a file in clear may be read although there is a key; true only while a state is being sealed for the first time
+ * <p>Thread-safe.
+ *
+ * @param key the key that encrypts new files; if empty, files are written unencrypted
+ * @param fallbacks additional keys that are only used to decrypt
+ * @param plain whether unencrypted files may be read; with a key, true only while a state is encrypted for the first
+ *     time
  */
 public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks, boolean plain) {
-    /** Nothing is sealed. */
+    /** No encryption. */
     public static final StateEncryption NONE = new StateEncryption(Optional.empty(), List.of(), true);
 
     private static final int FORMAT = 1;
@@ -31,27 +34,27 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         fallbacks = List.copyOf(fallbacks);
     }
 
-    /** With a key: what is in clear is refused. */
+    /** Returns a configuration that encrypts with the key and rejects unencrypted files. */
     public static StateEncryption with(KeySource key, KeySource... fallbacks) {
         return new StateEncryption(Optional.of(key), List.of(fallbacks), false);
     }
 
-    /** The same, which reads files in clear, too. */
+    /** Returns a copy that also reads unencrypted files. */
     public StateEncryption readingPlain() {
         return new StateEncryption(key, fallbacks, true);
     }
 
-    /** Whether what is written is sealed. */
+    /** Returns whether new files are encrypted. */
     public boolean seals() {
         return key.isPresent();
     }
 
-    /** Whether a file that begins so is sealed. */
+    /** Returns whether a file that starts with this text is encrypted. */
     public static boolean isSealed(String beginning) {
         return beginning.startsWith(BEGINNING);
     }
 
-    /** The seal of a new file; there must be a key. */
+    /** Creates the envelope for a new file. Requires a key. */
     public EncryptionEnvelope envelope(EncryptionContext place) {
         KeySource.Wrapping wrapping = key.orElseThrow().forWriting();
         ObjectNode header = JsonNodeFactory.instance.objectNode();
@@ -66,7 +69,11 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         return new EncryptionEnvelope(header.toString(), place, AesGcm.key(dataKey));
     }
 
-    /** The seal of the file with this header; one that no key here opens is a {@link UserError} that names the file. */
+    /**
+     * Opens the envelope of an existing file from its header.
+     *
+     * @throws UserError naming the file, if none of the keys decrypts it
+     */
     public EncryptionEnvelope envelope(String header, String file) {
         ObjectNode parts = parsed(header, file);
         EncryptionContext place = new EncryptionContext(
@@ -77,8 +84,7 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         String belongsTo = parts.without("data_key").toString();
         List<KeySource> sources = sources();
         if (sources.isEmpty()) {
-            throw new UserError(file + " is encrypted. Give its passphrase with SKEP_STATE_PASSPHRASE, or its key in"
-                    + " the topology: skep { state { encryption { ... } } }.");
+            throw new UserError(file + " is encrypted. Set SKEP_STATE_PASSPHRASE to its passphrase, or configure its key in" + " the topology: skep { state { encryption { ... } } }.");
         }
         for (KeySource source : sources) {
             Optional<SecretKey> wrapping = wrappingKey(source, parts.path("key"), file);
@@ -87,11 +93,10 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
                 return new EncryptionEnvelope(header, place, AesGcm.key(dataKey.get()));
             }
         }
-        throw new UserError("No key given here opens " + file + ": it was encrypted with another key, or its first line"
-                + " was changed. Nothing was changed. If the key was replaced, give the old one in a fallback block.");
+        throw new UserError("No configured key decrypts " + file + ": it was encrypted with another key, or its first line" + " was modified. Nothing was changed. If the key was rotated, add the old one in a fallback block.");
     }
 
-    /** The bytes to keep of a document. */
+    /** Returns the stored form of a document, which is the document itself if there is no key. */
     public byte[] sealed(EncryptionContext place, byte[] document) {
         if (key.isEmpty()) {
             return document;
@@ -101,7 +106,11 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         return (envelope.header() + "\n" + record + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The document in the bytes kept of it. A sealed one of another kind, or one in clear that must not be, is a {@link UserError}. */
+    /**
+     * Returns the document in a stored file.
+     *
+     * @throws UserError if the file is of another kind, or is unencrypted although encryption is required
+     */
     public byte[] opened(String kind, byte[] kept, String file) {
         int beginning = Math.min(kept.length, BEGINNING.length());
         if (!isSealed(new String(kept, 0, beginning, StandardCharsets.UTF_8))) {
@@ -111,24 +120,21 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         String text = new String(kept, StandardCharsets.UTF_8);
         List<String> lines = text.lines().toList();
         if (lines.size() != 2 || !text.endsWith("\n")) {
-            throw new UserError(file + " is damaged: it is cut short. Restore it from a copy.");
+            throw new UserError(file + " is damaged: it is truncated. Restore it from a backup.");
         }
         EncryptionEnvelope envelope = envelope(lines.get(0), file);
         if (!envelope.place().kind().equals(kind)) {
             throw new UserError(
-                    file + " is no " + kind + " but a " + envelope.place().kind() + ".");
+                    file + " is a " + envelope.place().kind() + " file, not a " + kind + " file.");
         }
         return envelope.open(1, lines.get(1), file).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Fails where a file is in clear that must not be. */
+    /** Throws unless unencrypted files may be read. */
     void refusePlain(String kind, String file) {
         if (!plain) {
             throw new UserError(
-                    file + " is not encrypted, although a key is configured: somebody may have replaced it. "
-                            + (kind.equals("plan")
-                                    ? "Run plan again, with the key."
-                                    : "If it is yours and was never encrypted, type: skep state rekey"));
+                    file + " is not encrypted, although a key is configured. It may have been tampered with. " + (kind.equals("plan") ? "Run `skep plan` again with the key." : "If you trust it and it was never encrypted, run `skep state rekey`."));
         }
     }
 
@@ -142,7 +148,7 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
         try {
             return source.forReading(description);
         } catch (UserError refused) {
-            throw new UserError("Cannot open " + file + ". " + refused.getMessage(), refused);
+            throw new UserError("Cannot decrypt " + file + ". " + refused.getMessage(), refused);
         }
     }
 
@@ -151,14 +157,13 @@ public record StateEncryption(Optional<KeySource> key, List<KeySource> fallbacks
             if (EnvelopeJson.read(header) instanceof ObjectNode parts) {
                 int format = parts.path("sealed").asInt(0);
                 if (format > FORMAT) {
-                    throw new UserError(file + " was encrypted by a newer skep (format " + format + "; this one knows "
-                            + FORMAT + "). Use that version of skep.");
+                    throw new UserError(file + " was encrypted by a newer skep (format " + format + "; this version supports " + FORMAT + "). Upgrade skep.");
                 }
                 return parts;
             }
         } catch (JacksonException torn) {
-            throw new UserError(file + " is damaged: its first line is cut short. Restore it from a copy.", torn);
+            throw new UserError(file + " is damaged: its first line is truncated. Restore it from a backup.", torn);
         }
-        throw new UserError(file + " is damaged: its first line is no header. Restore it from a copy.");
+        throw new UserError(file + " is damaged: its first line is not a valid header. Restore it from a backup.");
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Encryption of what is kept: states, journals and saved plans. Each file has a data key of its own (AES-256-GCM), wrapped by a key that a
- * passphrase or a key program gives. Text in, text out: where the text is kept is not its business.
+ * Encrypts states, journals and saved plans. Each file has its own data key (AES-256-GCM), which is wrapped by a key
+ * from a passphrase or a key program. This package only transforms text; it does not store it.
  */
 @NullMarked
 package io.skep.plans.core.encryption;

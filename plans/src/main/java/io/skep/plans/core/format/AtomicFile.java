@@ -14,8 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 
 /**
- * Writes whole files so that a crash at any moment leaves the old content or the new, never a part: a temporary file beside it, forced to
- * disk, renamed over it, the folder forced to disk. Files are for the owner's eyes only (mode 0600).
+ * Writes files atomically: after a crash, a file has either its old or its new content. It writes a temporary file in
+ * the same directory, syncs it, renames it over the target, and syncs the directory. Files are accessible only to their
+ * owner (mode 0600).
  */
 public final class AtomicFile {
 
@@ -37,7 +38,10 @@ public final class AtomicFile {
         }
     }
 
-    /** A new empty file for writing, which nobody but its owner could read at any moment. No interrupt closes it. */
+    /**
+     * Creates an empty file that only its owner can read, from the moment it exists. An interrupt does not close the
+     * returned stream.
+     */
     public static FileOutputStream create(Path file) throws IOException {
         Files.createFile(file, ownersOnly(file));
         return new FileOutputStream(file.toFile());
@@ -52,10 +56,10 @@ public final class AtomicFile {
                 : new FileAttribute<?>[0];
     }
 
-    /** Makes the names in a file's folder durable, even in a thread that is interrupted. */
+    /** Syncs the directory that contains a file, even if the current thread is interrupted. */
     public static void forceFolderOf(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
-        // Only a channel can force a folder, and an interrupt would close it before it did.
+        // Only a channel can sync a directory, and a pending interrupt would close it first.
         boolean interrupted = Thread.interrupted();
         try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

@@ -6,18 +6,18 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** The one text of a value, for hashing only. */
+/** Renders a value as canonical text, for hashing and comparison only. Equal values have equal text. */
 public final class CanonicalText {
     private static final JsonFactory JSON = new JsonFactory();
 
     private CanonicalText() {}
 
-    /** With the content of secrets in clear: the result must be hashed and dropped. */
+    /** Renders secrets in plaintext. The caller must hash the result and discard it. */
     static String revealing(Value value) {
         return written(value, new ValueJsonWriter(new Revealed()));
     }
 
-    /** With secrets as their digests. */
+    /** Renders secrets as their digests. */
     public static String masking(Value value, SecretDigest digests) {
         return written(value, new ValueJsonWriter((secret, json) -> {
             json.writeStartObject();
@@ -27,7 +27,7 @@ public final class CanonicalText {
         }));
     }
 
-    /** As it is kept: with secrets as their digests and sources. */
+    /** Renders secrets as they are stored: as digest and source. */
     static String stored(Value value, SecretDigest digests) {
         return written(value, ValueJsonWriter.stored(digests));
     }

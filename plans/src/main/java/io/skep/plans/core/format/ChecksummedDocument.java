@@ -9,24 +9,25 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A JSON file that tells whether it is whole: {@code format_version}, {@code checksum} over the version and the content, and the content
- * under a name of its own. White space does not count. In format 1 the checksum was over the content alone.
+ * The format of a JSON file that detects its own corruption. The file has a {@code format_version}, a {@code checksum}
+ * of the version and the content, and the content itself. Whitespace does not affect the checksum. In format 1, the
+ * checksum covered only the content.
  *
- * @param content name of the content: {@code state}, {@code plan}
- * @param upgrades one for each older format; this skep writes the format after the last
- * @param remedy what to do when such a file is damaged; one sentence
+ * @param content the key of the content, such as {@code state} or {@code plan}
+ * @param upgrades one migration for each older format, in order
+ * @param remedy the advice to print if such a file is damaged
  */
 public record ChecksummedDocument(String content, List<FormatMigration> upgrades, String remedy) {
     public ChecksummedDocument {
         upgrades = List.copyOf(upgrades);
     }
 
-    /** The newest format this skep knows, which is the one it writes. */
+    /** Returns the newest supported format, which is the one that skep writes. */
     public int version() {
         return upgrades.size() + 1;
     }
 
-    /** The bytes of the file that holds a record. */
+    /** Serializes a record as the bytes of a file. */
     public byte[] write(Object record, StoredJson form) {
         JsonNode body = form.tree(record);
         ObjectNode document = JsonNodeFactory.instance.objectNode();
@@ -36,12 +37,16 @@ public record ChecksummedDocument(String content, List<FormatMigration> upgrades
         return (form.readable(document) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The checksum that the file of a record has in it. */
+    /** Returns the checksum that {@link #write} stores for a record. */
     public String checksum(Object record, StoredJson form) {
         return checksum(version(), form.text(record));
     }
 
-    /** The record a file holds, of whatever format so far; every kind of damage and a newer format is a {@link UserError} that names the file. */
+    /**
+     * Parses a file of any supported format.
+     *
+     * @throws UserError naming the file, if it is damaged or has a newer format
+     */
     public <T> T read(byte[] bytes, String file, Class<T> type, StoredJson form) {
         if (bytes.length == 0) {
             throw damaged(file, "it is empty");
@@ -50,7 +55,7 @@ public record ChecksummedDocument(String content, List<FormatMigration> upgrades
         int format = format(document, file);
         JsonNode body = document.path(content);
         if (!document.path("checksum").asString("").equals(checksum(format, form.text(body))) || document.size() != 3) {
-            throw damaged(file, "its checksum does not fit its content");
+            throw damaged(file, "its checksum does not match its content");
         }
         try {
             FormatMigration.toNewest(body, format, upgrades);
@@ -68,8 +73,7 @@ public record ChecksummedDocument(String content, List<FormatMigration> upgrades
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
             throw damaged(file, "it has no format_version");
         } else if (format.intValue() > version()) {
-            throw new NewerFormatException(file + " was written by a newer skep (format " + format.intValue()
-                    + "; this one knows " + version() + "). Nothing was changed. Use that version of skep.");
+            throw new NewerFormatException(file + " was written by a newer skep (format " + format.intValue() + "; this version supports " + version() + "). Nothing was changed. Upgrade skep.");
         }
         return format.intValue();
     }
@@ -78,7 +82,7 @@ public record ChecksummedDocument(String content, List<FormatMigration> upgrades
         try {
             return form.parse(new String(bytes, StandardCharsets.UTF_8));
         } catch (JacksonException torn) {
-            throw damaged(file, "it is cut short or is no JSON");
+            throw damaged(file, "it is truncated or is not valid JSON");
         }
     }
 

@@ -2,7 +2,7 @@ package io.skep.plans.core.format;
 
 import io.skep.plans.failure.UserError;
 
-/** Something was written by a newer skep: it is not damaged, and nothing may be put in its place. */
+/** Thrown if a newer version of skep wrote a file. The file is not damaged and must not be replaced. */
 public final class NewerFormatException extends UserError {
     private static final long serialVersionUID = 1L;
 

@@ -11,15 +11,17 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * The salted digest that stands for a secret where the secret itself must not be: PBKDF2-HMAC-SHA256 (RFC 8018) over the canonical form of
- * the content, salted with the state's lineage, so that digests of two states cannot be compared. Safe for any thread; each distinct content is computed once.
+ * Computes the salted digest that is stored in place of a secret: PBKDF2-HMAC-SHA256 (RFC 8018) of the secret's
+ * canonical text. The salt is the state's lineage, so digests from different states cannot be compared.
+ *
+ * <p>Thread-safe. Each distinct digest is computed once.
  */
 public final class SecretDigest {
     private static final int ROUNDS = 20_000;
     private static final int BITS = 256;
 
     private final byte[] salt;
-    /** Digests by the hash of salt and content, for the whole process: deriving one is slow on purpose. */
+    /** A process-wide cache, keyed by a hash of salt and content, because deriving a digest is deliberately slow. */
     private static final Map<String, String> KNOWN = new ConcurrentHashMap<>();
 
     private final String lineage;
@@ -29,14 +31,14 @@ public final class SecretDigest {
         this.salt = ("skep secret " + lineage).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The digest, in hex, of what a value holds; one read back from a file gives the digest that was stored. */
+    /** Returns the hex digest of a value. For a secret that was read from a file, this is the stored digest. */
     public String of(Value value) {
         return value instanceof Masked masked ? masked.digest() : derived(CanonicalText.revealing(value));
     }
 
     /**
-     * Whether two values are kept as the same: secrets by digest and source, be they in clear or read back. The sources count because
-     * a secret that is asked for later is found by them.
+     * Returns whether two values have the same stored form. Secrets are compared by digest and source, whether they are
+     * in plaintext or were read from a file. The source matters because it is used to resolve the secret later.
      */
     public boolean same(Value before, Value after) {
         return CanonicalText.stored(before, this).equals(CanonicalText.stored(after, this));
@@ -55,7 +57,7 @@ public final class SecretDigest {
                     .getEncoded();
             return HexFormat.of().formatHex(digest);
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has PBKDF2WithHmacSHA256", impossible);
+            throw new IllegalStateException("every Java platform supports PBKDF2WithHmacSHA256", impossible);
         }
     }
 }

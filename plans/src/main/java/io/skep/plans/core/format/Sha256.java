@@ -4,17 +4,17 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 as hex. */
+/** Computes SHA-256 digests in hexadecimal. */
 public final class Sha256 {
 
     private Sha256() {}
 
-    /** The digest of bytes: 64 lower-case hex digits. */
+    /** Returns the digest as 64 lowercase hex digits. */
     public static String hex(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+            throw new IllegalStateException("every Java platform supports SHA-256", impossible);
         }
     }
 }

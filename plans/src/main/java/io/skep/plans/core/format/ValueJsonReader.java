@@ -16,7 +16,10 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
 
-/** Reads what {@link ValueJsonWriter} wrote, and nothing else: any other form fails, saying what was expected. */
+/**
+ * Deserializes the JSON that {@link ValueJsonWriter} writes. Rejects any other JSON with a message that says what was
+ * expected.
+ */
 final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
     private static final int DEEPEST = 200;
 
@@ -32,7 +35,7 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
             Value value = read(json.readValueAsTree());
             return form.isInstance(value)
                     ? form.cast(value)
-                    : context.reportInputMismatch(form, "expected a value of the form %s", form.getSimpleName());
+                    : context.reportInputMismatch(form, "expected a value of type %s", form.getSimpleName());
         } catch (IllegalArgumentException wrong) {
             return context.reportInputMismatch(form, "%s", wrong.getMessage());
         }
@@ -42,10 +45,14 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
     public V getNullValue(DeserializationContext context) {
         return form.isInstance(Value.NOTHING)
                 ? form.cast(Value.NOTHING)
-                : context.reportInputMismatch(form, "expected a value of the form %s, not null", form.getSimpleName());
+                : context.reportInputMismatch(form, "expected a value of type %s, not null", form.getSimpleName());
     }
 
-    /** The value of a tree; fails with IllegalArgumentException where the tree has no such form. */
+    /**
+     * Converts a JSON tree to a value.
+     *
+     * @throws IllegalArgumentException if the tree does not represent a value
+     */
     static Value read(JsonNode node) {
         return read(node, DEEPEST);
     }
@@ -77,10 +84,10 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
     }
 
     private static Entries entries(JsonNode node, int depth) {
-        require(node.isObject(), "a map is missing");
+        require(node.isObject(), "expected a map");
         TreeMap<String, Value> entries = new TreeMap<>();
         node.forEachEntry((key, inner) -> {
-            require(!key.startsWith("$") || key.startsWith("$$"), "unknown form of value: " + key);
+            require(!key.startsWith("$") || key.startsWith("$$"), "unknown value type: " + key);
             entries.put(key.startsWith("$") ? key.substring(1) : key, read(inner, depth - 1));
         });
         return new Entries(entries);
@@ -90,8 +97,8 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
         require(members.isArray(), "$set must be a list");
         TreeSet<String> texts = new TreeSet<>();
         for (JsonNode member : members) {
-            require(member.isString(), "$set may hold only strings");
-            require(texts.add(member.stringValue()), "$set holds a string twice");
+            require(member.isString(), "$set must contain only strings");
+            require(texts.add(member.stringValue()), "$set contains a duplicate string");
         }
         return new Unique(texts);
     }
@@ -103,14 +110,14 @@ final class ValueJsonReader<V extends Value> extends ValueDeserializer<V> {
         for (JsonNode pair : list) {
             require(
                     pair.size() == 2 && pair.path(0).isString() && pair.path(1).isString(),
-                    "$later has a wrong origin");
+                    "$later has an invalid origin");
             origins.add(new Origin(pair.path(0).stringValue(), pair.path(1).stringValue()));
         }
         return new Later(source(node, 3, depth), origins);
     }
 
     private static Source source(JsonNode node, int size, int depth) {
-        require(node.size() == size, "a later value or a secret has the wrong keys");
+        require(node.size() == size, "$later or $secret has missing or unexpected keys");
         return new Source(text(node, "expression"), entries(node.path("captured"), depth - 1));
     }
 

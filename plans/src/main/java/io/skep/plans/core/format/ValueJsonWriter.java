@@ -17,16 +17,17 @@ import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 /**
- * Writes a value as JSON that {@link ValueJsonReader} turns into the same value again. Strings, numbers, truth values, null, lists and maps
- * are themselves; a set is {@code {"$set": [...]}}, a later value {@code {"$later": ...}}, a secret {@code {"$secret": ...}} without its
- * content. A key of a map that begins with {@code $} gets one more.
+ * Serializes a value as JSON that {@link ValueJsonReader} reads back as an equal value. Strings, numbers, booleans,
+ * null, lists and maps use their JSON equivalents. A set is {@code {"$set": [...]}}, a value known only after apply is
+ * {@code {"$later": ...}}, and a secret is {@code {"$secret": ...}} without its content. A map key that starts with
+ * {@code $} is escaped with another {@code $}.
  */
 final class ValueJsonWriter extends ValueSerializer<Value> {
     private static final int PLAIN_DIGITS = 40;
 
     private final Secrets secrets;
 
-    /** What is written for a {@link Secret} or {@link Masked}. */
+    /** Decides how a {@link Secret} or {@link Masked} value is written. */
     interface Secrets {
         void write(Value secret, JsonGenerator json);
     }
@@ -35,7 +36,7 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
         this.secrets = secrets;
     }
 
-    /** Writes secrets as digest and source. */
+    /** Returns a writer that writes secrets as digest and source. */
     static ValueJsonWriter stored(SecretDigest digests) {
         return new ValueJsonWriter(new Digested(digests));
     }
@@ -101,7 +102,7 @@ final class ValueJsonWriter extends ValueSerializer<Value> {
         writeEntries(source.captured(), json);
     }
 
-    /** Ordinary numbers as people write them; 1E+1000000 must not become a million digits. */
+    /** Uses plain notation for ordinary numbers only, so that 1E+1000000 does not expand to a million digits. */
     private static BigDecimal shortest(BigDecimal number) {
         boolean ordinary = Math.abs((long) number.scale()) <= PLAIN_DIGITS;
         return ordinary ? new BigDecimal(number.toPlainString()) : number;

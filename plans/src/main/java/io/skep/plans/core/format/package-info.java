@@ -1,6 +1,6 @@
 /**
- * How values, resources, changes and steps are written down, in the state, the journal and saved plans alike: lossless, the same bytes for
- * the same content, and never the content of a secret.
+ * The stored form of values, resources, changes and steps, shared by the state, the journal and saved plans. It is
+ * lossless and deterministic, and never includes the content of a secret.
  */
 @NullMarked
 package io.skep.plans.core.format;

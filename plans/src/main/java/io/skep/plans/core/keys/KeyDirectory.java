@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The generated keys in a checkout. The file {@code keys.synced} lists digests of the versions that came from or went to the backend. It tells
- * an outdated copy, which may be overwritten, from a key that exists nowhere else.
+ * The generated keys in a checkout. The file {@code keys.synced} lists digests of the versions that were downloaded
+ * from or uploaded to the backend. It distinguishes an outdated copy, which may be overwritten, from a key that exists
+ * nowhere else.
  *
  * @param path the workspace's data directory
  */
@@ -109,7 +110,10 @@ public record KeyDirectory(Path path) {
         return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Commands that take no lock may restore at the same time, so each writes through a temporary file of its own. */
+    /**
+     * Writes a file atomically. The temporary name is unique because commands that take no lock may restore keys
+     * concurrently.
+     */
     private void write(String name, String content) {
         Path file = path.resolve(name);
         Path directory = file.resolveSibling("");

@@ -10,7 +10,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The document of {@code state pull} and {@code state push}.
+ * The document that {@code state pull} prints and {@code state push} reads.
  *
  * @param snapshot the unencrypted state document
  * @param keys the encrypted {@link KeyBundle}, if the state has one
@@ -32,7 +32,7 @@ public record PulledState(String snapshot, Optional<String> keys) {
         }
     }
 
-    /** Returns the document. */
+    /** Renders the document as JSON. */
     public String text() {
         return keys.map(each -> form().readable(((ObjectNode) form().parse(snapshot)).put(KEYS, each)) + "\n")
                 .orElse(snapshot);

@@ -8,10 +8,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What is about to be done to a resource, durable before it is begun.
+ * The change that is about to be made to a resource. It is written to the journal before the change starts.
  *
- * @param afresh whether what is made has nothing to do with what was there before, so that old outputs are void
- * @param spec what is asked for; what was recorded where it is removed
+ * @param progress the status of the resource while the change is in progress
+ * @param afresh whether the result is unrelated to any previous instance, so that previous outputs are discarded
+ * @param spec the desired configuration, or the stored one if the resource is being destroyed
+ * @param needs the resources that it depends on
  */
 public record Intent(ResourceStatus progress, boolean afresh, Entries spec, SortedSet<Address> needs) {
     public Intent {

@@ -3,18 +3,20 @@ package io.skep.plans.core.state;
 import java.util.List;
 
 /**
- * The durable record of one apply. An entry is on disk before the call that appends it returns: a step is begun only after its
- * {@link JournalEntry.Begun}, and what waits for it only after its {@link JournalEntry.Done}. Safe for any thread. When a write fails
- * the journal is of no more use and every later call fails too.
+ * The write-ahead log of one apply. An entry is durable when the call that appends it returns. A step starts only after
+ * its {@link JournalEntry.Begun} entry is written, and its dependents only after its {@link JournalEntry.Done} entry.
+ * After a write fails, every later call fails too.
+ *
+ * <p>Thread-safe.
  */
 public interface Journal {
 
-    /** The serial of this apply. */
+    /** Returns the state serial of this apply. */
     long serial();
 
-    /** Appends entries together, in order. */
+    /** Appends entries in order, in a single write. */
     void append(List<JournalEntry> entries);
 
-    /** Writes the state that the entries lead to as a snapshot, then puts the journal away. */
+    /** Closes the journal and stores a snapshot of the state that its entries produce. */
     void close(State state);
 }

@@ -8,37 +8,45 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** One line of the journal. What each does to the state is {@link StateBuilder}'s. Holds no secret once written. */
+/**
+ * One line of the journal. {@link StateBuilder} defines how each entry changes the state. The stored form contains no
+ * secrets.
+ */
 public sealed interface JournalEntry {
 
     /**
-     * An apply of the plan with this checksum began, or another operation that changes the state, as {@code state rm}; in process {@code pid}.
-     * Its serial is the line's.
+     * An apply, or another operation that changes the state such as {@code state rm}, started in process {@code pid}.
+     * {@code plan} is the checksum of the applied plan. The new serial is that of the journal line.
      */
     record Opened(String lineage, String topology, String operation, String plan, long pid, Instant at)
             implements JournalEntry {}
 
-    /** A step is about to begin; the first step of a change carries what is intended. */
+    /** A step is about to start. The first step of a change carries the intent. */
     record Begun(String step, Address address, String title, Optional<Intent> intent) implements JournalEntry {}
 
-    /** A step is done and learned these outputs; or a look found them of something that an earlier run began to make. */
+    /**
+     * A step succeeded with these outputs, or a refresh found them on a resource that an earlier run started to create.
+     */
     record Done(String step, Address address, Entries outputs) implements JournalEntry {}
 
-    /** A step failed, by a verdict on it; the error is for people. Where its fate is open, as when the connection is lost, no entry says so. */
+    /**
+     * A step definitely failed; {@code error} is a message for the user. No entry is written if the outcome is unknown,
+     * such as after a lost connection.
+     */
     record Failed(String step, Address address, String error) implements JournalEntry {}
 
-    /** A resource has reached what was planned. */
+    /** A resource reached its planned state. */
     record Settled(ResourceState recorded) implements JournalEntry {}
 
-    /** A resource is gone, or no longer looked after. */
+    /** A resource was destroyed or is no longer managed. */
     record Gone(Address address) implements JournalEntry {}
 
-    /** A resource goes on under another address; nothing was done to it. */
+    /** A resource moved to another address. The real object was not changed. */
     record Moved(Address from, Address to) implements JournalEntry {}
 
-    /** The topology's outputs. */
+    /** The output values of the topology. */
     record Outputs(SortedMap<String, Value> values) implements JournalEntry {}
 
-    /** The apply ended in its own time: {@code outcome} in a word. */
+    /** The apply ended without being killed. {@code outcome} is one word, such as {@code complete}. */
     record Closed(String outcome) implements JournalEntry {}
 }

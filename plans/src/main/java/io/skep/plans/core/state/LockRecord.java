@@ -4,18 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Who holds a state's lock; kept in plain text beside the state, for people and for other runs of skep.
+ * Describes the holder of a state lock. It is stored unencrypted beside the state, for users and for other skep
+ * processes.
  *
- * @param format of this record: 1
- * @param id a UUID that names this holding, for {@code skep force-unlock}
- * @param token grows with every holding of this state's lock: whoever holds an older one may write no more
- * @param operation what it is held for: {@code apply}
- * @param machine identifies the machine: its id, or its name where it has none
- * @param boot identifies the run of that machine's system and the set of process ids it was seen in; empty where unknown
- * @param started when the process began, in milliseconds since 1970, as the system counts it; 0 where unknown
- * @param since when it was taken
- * @param leaseMillis a holder that has not been heard of for so many milliseconds may be taken for gone
- * @param gate the number of the operating system's lock that belongs to it; grows when a lock is broken by force
+ * @param format the format version of this record
+ * @param id a UUID that identifies this acquisition, for {@code skep force-unlock}
+ * @param token the fencing token, which increases with every acquisition; the holder of an older token may no longer
+ *     write
+ * @param operation the operation that holds the lock, such as {@code apply}
+ * @param machine the machine ID, or the host name if there is none
+ * @param boot the machine's boot ID and the holder's PID namespace; empty if unknown
+ * @param started the start time of the process as the system reports it, in epoch milliseconds; 0 if unknown
+ * @param since when the lock was acquired
+ * @param leaseMillis how long after its last heartbeat the holder may be presumed dead
+ * @param gate the number of the associated process lock, which increases when the lock is force-unlocked
  */
 public record LockRecord(
         int format,
@@ -32,15 +34,15 @@ public record LockRecord(
         long leaseMillis,
         long gate) {
 
-    /** The format this skep writes. */
+    /** The format version that skep writes. */
     public static final int FORMAT = 1;
 
-    /** How long the holder may stay silent. */
+    /** Returns how long the lock stays valid without a heartbeat. */
     public Duration leaseLength() {
         return Duration.ofMillis(leaseMillis);
     }
 
-    /** {@code apply by ann on hive, process 4711, since 2026-01-01T00:00:00Z}. */
+    /** Describes the holder, such as {@code apply by ann on hive, process 4711, since 2026-01-01T00:00:00Z}. */
     @Override
     public String toString() {
         return operation + " by " + user + " on " + machineName + ", process " + pid + ", since " + since;

@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What skep owns in one topology; immutable. The stored form is a snapshot plus the journal written since, and this is
- * their replay.
+ * The resources that skep manages for one topology. Immutable. It is loaded by replaying the journal on top of the
+ * latest snapshot.
  *
- * @param lineage a UUID given once, when the state began
- * @param serial grows with every apply that began
- * @param topology the topology's name
- * @param outputs the values of the topology's outputs after the last apply; secrets masked
+ * @param lineage a UUID assigned when the state is created
+ * @param serial increases with every apply that starts
+ * @param topology the name of the topology
+ * @param outputs the output values after the last apply, with secrets masked
  */
 public record State(
         String lineage,
@@ -31,26 +31,29 @@ public record State(
         outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
     }
 
-    /** What is recorded of a resource. */
+    /** Returns the state of a resource, or empty if it is not in the state. */
     public Optional<ResourceState> recorded(Address address) {
         return Optional.ofNullable(resources.get(address));
     }
 
-    /** The same with one resource recorded. */
+    /** Returns a copy with one resource added or replaced. */
     public State with(ResourceState recorded) {
         TreeMap<Address, ResourceState> more = new TreeMap<>(resources);
         more.put(recorded.address(), recorded);
         return new State(lineage, serial, topology, more, outputs);
     }
 
-    /** The same without one resource. */
+    /** Returns a copy without one resource. */
     public State without(Address address) {
         TreeMap<Address, ResourceState> fewer = new TreeMap<>(resources);
         fewer.remove(address);
         return new State(lineage, serial, topology, fewer, outputs);
     }
 
-    /** Returns whether nothing was ever applied: the first plan creates such a state, also in place of one that was lost. */
+    /**
+     * Returns whether nothing was ever applied. The first plan creates such a state, even if the previous state was
+     * lost.
+     */
     public boolean neverApplied() {
         return serial == 0 && resources.isEmpty();
     }
@@ -62,11 +65,7 @@ public record State(
      */
     public Ownership ownership(String topologyName) {
         if (!resources.isEmpty() && !topology.equals(topologyName)) {
-            throw new UserError("The topology is called \"" + topologyName
-                    + "\", but everything in its state was made under the name \""
-                    + topology + "\" and can only be found by it. Nothing was done. Set skep { name = \""
-                    + topology
-                    + "\" } in the topology, or destroy it under that name before it gets the new one.");
+            throw new UserError("The topology is named \"" + topologyName + "\", but the resources in its state were created under the name \"" + topology + "\" and can only be found by that name. Nothing was changed. Set skep { name = \"" + topology + "\" } in the topology, or destroy it under that name before you rename it.");
         }
         return new Ownership(topologyName, lineage);
     }

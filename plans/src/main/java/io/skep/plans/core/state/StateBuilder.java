@@ -11,8 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The state while it changes: journal entries are entered one by one, in time that does not grow with the number of resources. The same
- * code runs while a plan is applied and when a journal is replayed, so that both arrive at the same state. Used by one thread at a time.
+ * A mutable state to which journal entries are applied one at a time, without copying all resources for each entry.
+ * Applying a plan and replaying its journal both use this class, so they produce the same state.
+ *
+ * <p>Not thread-safe.
  */
 public final class StateBuilder {
     private final String lineage;
@@ -29,7 +31,7 @@ public final class StateBuilder {
         outputs = state.outputs();
     }
 
-    /** Enters one entry of the apply with a serial. */
+    /** Applies one journal entry that belongs to the given serial. */
     public void enter(long entrySerial, JournalEntry entry) {
         switch (entry) {
             case JournalEntry.Opened opened -> {
@@ -50,12 +52,12 @@ public final class StateBuilder {
         }
     }
 
-    /** What is recorded of a resource now. */
+    /** Returns the current state of a resource, or empty if it is not in the state. */
     public Optional<ResourceState> recorded(Address address) {
         return Optional.ofNullable(resources.get(address));
     }
 
-    /** The state as of now. */
+    /** Returns an immutable copy of the current state. */
     public State state() {
         return new State(lineage, serial, topology, resources, outputs);
     }
@@ -80,7 +82,8 @@ public final class StateBuilder {
                     address, intent.spec(), Entries.NONE, needs, intent.progress(), same ? old.since() : serial);
         }
         needs.addAll(old.needs());
-        // What is removed for another to be made is still the old one: the next plan must see that it differs.
+        // During a replacement, keep the old spec while the resource is destroyed, so that the next plan still sees the
+        // difference.
         return new ResourceState(
                 address,
                 intent.progress() == ResourceStatus.REMOVING ? old.spec() : laidOver(old.spec(), intent.spec()),

@@ -1,9 +1,9 @@
 package io.skep.plans.core.state;
 
 /**
- * The right to change a state, held by at most one process. It ends with {@link #close}, or with the process: another takes it over where
- * this one is provably gone, or was not heard of for longer than its lease. A process that was only frozen and goes on then finds that its
- * journal and its snapshot are refused.
+ * The exclusive right to change a state. It is released by {@link #close}. Another process can take it over if the
+ * holder has provably ended or its lease has expired. If the holder was only suspended and resumes, its journal and
+ * snapshot writes are rejected.
  */
 public interface StateLock extends AutoCloseable {
 

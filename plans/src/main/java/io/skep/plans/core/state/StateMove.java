@@ -12,9 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A state in which some resources have other addresses, and everything that needs them knows it.
+ * The result of moving resources to new addresses: a state in which the resources and all dependencies on them are
+ * updated.
  *
- * @param moves each old address and the new one
+ * @param moves the new address for each old address
  */
 public record StateMove(SortedMap<Address, Address> moves, State state) {
     public StateMove {
@@ -22,24 +23,22 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     }
 
     /**
-     * Moves one resource, or all instances of one, with what came from the same block and stands on it: the engine and the node of a host
-     * bear its name.
+     * Moves one resource, or all its instances, together with the dependent resources from the same block. For example,
+     * the engine and the node of a host share its name and move with it.
      *
-     * @param from what is recorded; several only where they are the instances of one name
-     * @param to the new address; without a key where several move, which keep theirs
-     * @throws UserError where they are of different kinds or something is recorded under a new address already
+     * @param from addresses in the state; more than one only if they are instances of the same resource
+     * @param to the new address; without a key if several instances move, because they keep their keys
+     * @throws UserError if the kinds differ or a new address is already in the state
      */
     public static StateMove of(List<Address> from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
         for (Address old : from) {
             if (!old.kind().equals(to.kind())) {
-                throw new UserError("A " + old.kind() + " cannot become a " + to.kind() + ": " + old + " and " + to
-                        + " must begin with the same kind. Nothing was changed.");
+                throw new UserError("Cannot move " + old + " to " + to + ": the resource kinds " + old.kind() + " and " + to.kind() + " differ. Nothing was changed.");
             }
             boolean several = from.size() > 1;
             if (several && to.key().isPresent()) {
-                throw new UserError(from.size() + " instances cannot all become " + to
-                        + ". Leave the brackets out, and each keeps its key. Nothing was changed.");
+                throw new UserError("Cannot move " + from.size() + " instances to the single instance " + to + ". Omit the brackets so that each instance keeps its key. Nothing was changed.");
             }
             Address now = several ? new Address(to.module(), to.kind(), to.name(), old.key()) : to;
             moves.put(old, now);
@@ -49,10 +48,11 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
     }
 
     /**
-     * Moves everything recorded in a module, or in all instances of one.
+     * Moves all resources in a module, or in all its instances.
      *
-     * @param from the module's path, {@code module.shop} or {@code module.shop["a"]}
-     * @throws UserError where nothing is recorded in it, instances would become one, or something is recorded under a new address already
+     * @param from the module path, such as {@code module.shop} or {@code module.shop["a"]}
+     * @throws UserError if the state has no resources in the module, several instances would get the same address, or a
+     *     new address is already in the state
      */
     public static StateMove ofModule(Address from, Address to, State state) {
         TreeMap<Address, Address> moves = new TreeMap<>();
@@ -63,12 +63,11 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
                         old.moved(from, to)
                                 .orElseThrow(
                                         () -> new UserError(
-                                                "The instances of " + from + " cannot all become " + to
-                                                        + ". Name one of them, or leave the brackets out, and each keeps its key. Nothing was changed.")));
+                                                "Cannot move all instances of " + from + " to the single instance " + to + ". Name one instance, or omit the brackets so that each keeps its key. Nothing was changed.")));
             }
         }
         if (moves.isEmpty()) {
-            throw new UserError("Nothing is recorded in " + from + ". skep state list shows all there is.");
+            throw new UserError("The state has no resources in " + from + ". Run `skep state list` to see all resources.");
         }
         return new StateMove(moves, moved(moves, state));
     }
@@ -94,8 +93,7 @@ public record StateMove(SortedMap<Address, Address> moves, State state) {
         moves.keySet().forEach(old -> resources.remove(old));
         moves.forEach((old, now) -> {
             if (resources.containsKey(now)) {
-                throw new UserError("Something is recorded under " + now + " already. Nothing was changed."
-                        + " Forget it first with skep state rm, or move it elsewhere.");
+                throw new UserError(now + " is already in the state. Nothing was changed." + " Remove it with `skep state rm` first, or move it to another address.");
             }
             state.recorded(old).ifPresent(recorded -> resources.put(now, at(now, recorded)));
         });

@@ -1,4 +1,7 @@
-/** What skep owns: a snapshot plus the journal written since, guarded by a lock. */
+/**
+ * The model of the state: the managed resources, the journal entries that change them, and the interfaces to store and
+ * lock them.
+ */
 @NullMarked
 package io.skep.plans.core.state;
 

@@ -4,45 +4,50 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * Where the bytes of one state are kept: named things, side by side. A shelf knows nothing of what they say. A new place to keep a state in
- * is an implementation of this and a {@link BackendStateStore} on it; the contract is the test {@code ShelfContract}. Safe for any thread and for
- * several processes at once. What cannot be read or written is an {@link java.io.UncheckedIOException} that names the place.
+ * Stores the named objects of one state without interpreting them. To support a new storage location, implement this
+ * interface, pass it to a {@link BackendStateStore}, and test it with {@code BackendContract}. A failed read or write
+ * throws an {@link java.io.UncheckedIOException} that names the location.
  *
- * <p>Names are short, of lower-case letters, digits, hyphens and dots.
+ * <p>Names are short and consist of lowercase letters, digits, hyphens and dots.
+ *
+ * <p>Safe for concurrent use by threads and by processes.
  */
 public interface Backend {
 
-    /** The place as people know it: a folder, an address. Holds no password. */
+    /** Returns the location for messages, such as a directory or a URL. It never contains a password. */
     String place();
 
-    /** The names of all there is. What others add or remove meanwhile may be among them or not. */
+    /** Returns the names of all objects. Objects that are added or removed concurrently may or may not be included. */
     SortedSet<String> names();
 
-    /** Whether there is something of this name now: never an old answer. */
+    /** Returns whether an object exists now. The result is never cached or stale. */
     boolean has(String name);
 
-    /** What is kept under a name now. */
+    /** Returns the current content of an object, or empty if it does not exist. */
     Optional<byte[]> read(String name);
 
     /**
-     * Keeps something under a name that nothing has yet; false where something has. Others see nothing or the whole, two who try at once
-     * cannot both succeed, and it outlives a power cut once this returns.
+     * Creates an object, or returns false if it already exists. Readers see either nothing or the complete object, and
+     * at most one concurrent caller succeeds. The object survives a power failure once this method returns.
      */
     boolean keep(String name, byte[] content);
 
-    /** The same, except that it need not outlive a power cut: for what says who is at work. */
+    /** Creates an object like {@link #keep}, except that it need not survive a power failure. Used for lock records. */
     boolean claim(String name, byte[] content);
 
-    /** Keeps something under a name, in place of what was there. Others see the old or the new; it need not outlive a power cut. */
+    /**
+     * Creates or replaces an object. Readers see either the old or the new content. It need not survive a power
+     * failure.
+     */
     void put(String name, byte[] content);
 
-    /** Replaces an entry durably, and leaves nothing of its old content behind. */
+    /** Replaces an object durably, and leaves nothing of its old content behind. */
     void rewrite(String name, byte[] content);
 
-    /** Takes away what is kept under a name, if anything is. */
+    /** Removes an object if it exists. */
     void remove(String name);
 
-    /** Removes every entry. */
+    /** Removes every object. */
     default void clear() {
         names().forEach(this::remove);
     }
@@ -57,26 +62,29 @@ public interface Backend {
         throw new IllegalStateException(place() + " has no server lock");
     }
 
-    /** Begins a thing that grows; empty where the name is taken. Others see what was appended so far. */
+    /** Creates an appendable object, or returns empty if the name exists. Readers see everything appended so far. */
     Optional<Appender> begin(String name);
 
     /**
-     * Passes a gate that one process at most can be through, that shuts behind it and opens again when it ends, however it ends; empty where
-     * another is through. A place that has no such thing lets everybody through.
+     * Tries to acquire an exclusive lock that is released when the process ends for any reason. Returns empty if the
+     * lock is already held. A backend without such locks always succeeds.
      */
     Optional<Gate> pass(String name);
 
-    /** Appends to a thing that grows. */
+    /** Appends to one object. */
     interface Appender extends AutoCloseable {
 
-        /** Appends, durably: it outlives a power cut once this returns. After a failure every later call fails. No interrupt ends it. */
+        /**
+         * Appends durably: the content survives a power failure once this method returns. After a failure, every later
+         * call fails. An interrupt does not abort the write.
+         */
         void append(byte[] content);
 
         @Override
         void close();
     }
 
-    /** The right to be through a gate. */
+    /** An acquired process lock, which is released by closing it or when the process ends. */
     interface Gate extends AutoCloseable {
 
         @Override

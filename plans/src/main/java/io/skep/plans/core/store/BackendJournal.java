@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A journal on a shelf. The fence is asked before a write, so that a process that lost its lock writes nothing, and after it, so that what
- * it was told to be durable is what the new holder has read: that one takes the lock first and reads then.
+ * A journal in a backend. It checks the lock before each write, so that a process that lost the lock writes nothing. It
+ * checks again afterward, so that a new holder, which acquires the lock before it reads, sees every entry that was
+ * reported as durable.
  */
 final class BackendJournal implements Journal {
     private final long serial;

@@ -20,10 +20,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * A state on a shelf: {@code state-5.json} is the state at the end of serial 5, {@code journal-5.jsonl} what was done in it. The state is
- * the newest snapshot and the journals after it, replayed. Nothing is ever written over: a snapshot and a journal is kept under a name that
- * nothing has, so that of two who would write the same serial only one can. A kill between any two writes is harmless. The newest
- * generations stay and the older ones go.
+ * Stores a state in a backend. {@code state-5.json} is the snapshot at the end of serial 5, and {@code journal-5.jsonl}
+ * holds the changes made in that serial. The current state is the newest snapshot with all later journals replayed.
+ *
+ * <p>Snapshots and journals are only created under names that do not exist yet, so only one process can write a given
+ * serial. The process may be killed between any two writes without harm. Only the newest generations are retained.
  */
 public class BackendStateStore implements StateStore {
     private final Backend shelf;
@@ -37,10 +38,10 @@ public class BackendStateStore implements StateStore {
     private Optional<SharedKeys> keys = Optional.empty();
 
     /**
-     * A store.
+     * Creates a store.
      *
-     * @param generations how many snapshots stay, at least one
-     * @param lease how long a holder of the lock may stay silent
+     * @param generations the number of snapshots to retain; at least one is retained
+     * @param lease how long the lock stays valid without a heartbeat
      */
     public BackendStateStore(Backend shelf, StateCodec texts, Pace pace, int generations, Duration lease) {
         this.shelf = shelf;
@@ -60,13 +61,13 @@ public class BackendStateStore implements StateStore {
         return state;
     }
 
-    /** Makes the generated keys in a directory travel with this state, if it is encrypted. */
+    /** Stores the generated keys in a directory together with this state, if the state is encrypted. */
     public final BackendStateStore sharingKeys(KeyDirectory directory, StateEncryption encryption, KeyUsage usage) {
         keys = Optional.of(new SharedKeys(shelf, encryption, directory, usage));
         return this;
     }
 
-    /** The keys that travel with this state. */
+    /** Returns the keys that are stored with this state, if sharing is enabled. */
     public final Optional<SharedKeys> keys() {
         return keys;
     }
@@ -76,7 +77,7 @@ public class BackendStateStore implements StateStore {
         return remarks;
     }
 
-    /** What can still be read, where {@link #load} refuses; the state where it does not. */
+    /** Returns the state if {@link #load} succeeds, and otherwise whatever is still readable. */
     public final SalvageResult salvage() {
         try {
             Optional<State> state = load();
@@ -91,12 +92,12 @@ public class BackendStateStore implements StateStore {
         }
     }
 
-    /** What can still be read of a state kept in a way of before. */
+    /** Returns what is still readable of a state in a legacy layout. */
     protected SalvageResult earlierSalvaged() {
         return SalvageResult.NOTHING;
     }
 
-    /** A state kept in a way of before, where nothing is on the shelf yet. */
+    /** Loads a state in a legacy layout. Called only if the backend has no snapshots or journals. */
     protected Optional<State> earlier() {
         return Optional.empty();
     }
@@ -104,7 +105,7 @@ public class BackendStateStore implements StateStore {
     @Override
     public State begin(String topology, String lineage) {
         if (load().isPresent()) {
-            throw new IllegalStateException("there is a state in " + shelf.place() + " already");
+            throw new IllegalStateException("a state already exists in " + shelf.place());
         }
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
         fence().mustHold();
@@ -157,7 +158,10 @@ public class BackendStateStore implements StateStore {
         };
     }
 
-    /** Registers what to call when this store gets a new serial. From then on, a failure no longer means that nothing changed. */
+    /**
+     * Registers a listener that runs when this store gets a new serial. From then on, a failure no longer means that
+     * nothing changed.
+     */
     public final void onChange(Runnable listener) {
         changeListener = listener;
     }
@@ -186,24 +190,24 @@ public class BackendStateStore implements StateStore {
         shelf.clear();
     }
 
-    /** Who holds the lock, and the way to break it. */
+    /** Returns the leases, to inspect or force-unlock the lock. */
     public final Leases leases() {
         return leases;
     }
 
-    /** What a state of this store is as plain text. */
+    /** Returns the codec that this store serializes with. */
     public final StateCodec texts() {
         return texts;
     }
 
-    /** What was kept of earlier serials. */
+    /** Returns the retained history of the state. */
     public final Generations generations() {
         return new Generations(shelf, texts);
     }
 
     /**
-     * Puts a state in place of whatever is there, damaged or not, with a serial above all, and returns it with that. To be called under the
-     * lock, after somebody was asked.
+     * Replaces the stored state, even a damaged one, and returns the new state with a serial higher than all existing
+     * ones. The caller must hold the lock and have the user's confirmation.
      */
     public State supersede(State state) {
         fence().mustHold();
@@ -221,7 +225,10 @@ public class BackendStateStore implements StateStore {
         return next;
     }
 
-    /** A run that was killed before its first entry was whole leaves a journal that says nothing: under the lock nobody else writes it. */
+    /**
+     * Creates the journal for a serial. A run that was killed during its first entry leaves a journal without entries.
+     * The lock holder may replace such a journal, because no other process is writing it.
+     */
     private Optional<Backend.Appender> newJournal(long serial) {
         String name = ObjectName.JOURNAL.of(serial);
         Optional<Backend.Appender> begun = shelf.begin(name);
@@ -238,7 +245,11 @@ public class BackendStateStore implements StateStore {
         return Optional.empty();
     }
 
-    /** Writes every generation anew with the key of now. To be called under the lock. A damaged one is a {@link io.skep.plans.failure.UserError}. */
+    /**
+     * Re-encrypts every generation with the current key. The caller must hold the lock.
+     *
+     * @throws io.skep.plans.failure.UserError if a generation is damaged
+     */
     public final void reseal() {
         fence().mustHold();
         SortedSet<String> names = shelf.names();
@@ -265,7 +276,7 @@ public class BackendStateStore implements StateStore {
                 .lines(lines.stream().map(JournalCodec.Line::entry).toList());
     }
 
-    /** Where it is kept, for people. */
+    /** Returns the location of the state, for messages. */
     public final String place() {
         return shelf.place();
     }
@@ -284,7 +295,10 @@ public class BackendStateStore implements StateStore {
         return held.<LockFence>map(lock -> lock).orElse(LockFence.NONE);
     }
 
-    /** What a killed run left in its journal becomes a snapshot, and the journal what was read of it: who wrote it may still be frozen. */
+    /**
+     * Writes the snapshot that a killed run did not write. Also replaces that run's journal with a copy, because its
+     * writer may only be suspended and could still append to it.
+     */
     private void fold(State state) {
         SortedSet<String> names = shelf.names();
         SortedSet<Long> snapshots = ObjectName.SNAPSHOT.numbersIn(names);
@@ -325,6 +339,6 @@ public class BackendStateStore implements StateStore {
     }
 
     private static StateLockedException changedMeanwhile() {
-        return new StateLockedException("Another process changed the state meanwhile. Nothing was written; run plan again.");
+        return new StateLockedException("Another process changed the state. Nothing was written. Run `skep plan` again.");
     }
 }

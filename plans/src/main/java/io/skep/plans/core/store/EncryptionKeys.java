@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** From a topology's words and the environment to the keys of its state. */
+/** Resolves the encryption keys of a state from the topology's {@code encryption} block and the environment. */
 public final class EncryptionKeys {
     private static final int SECONDS = 60;
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -24,15 +24,15 @@ public final class EncryptionKeys {
     private final Path folder;
     private final Map<String, String> environment;
 
-    /** Files and programs are found from the topology's folder. */
+    /** Creates a resolver. Passphrase files and key programs are resolved against the topology's directory. */
     public EncryptionKeys(Path folder, Map<String, String> environment) {
         this.folder = folder;
         this.environment = Map.copyOf(environment);
     }
 
     /**
-     * How files are sealed. What the topology names counts more than {@code SKEP_STATE_PASSPHRASE} and {@code
-     * SKEP_STATE_PASSPHRASE_FILE}.
+     * Returns the encryption to use. A key in the topology takes precedence over {@code SKEP_STATE_PASSPHRASE} and
+     * {@code SKEP_STATE_PASSPHRASE_FILE}.
      */
     public StateEncryption sealing(Encryption encryption) {
         List<KeySource> current = encryption.key().map(this::sources).orElseGet(this::fromEnvironment);
@@ -41,8 +41,7 @@ public final class EncryptionKeys {
                         current.stream().skip(1), encryption.fallbacks().stream().flatMap(each -> sources(each).stream()))
                 .toList();
         if (key.isEmpty() && encryption.enforced()) {
-            throw new UserError("The topology enforces that its state is encrypted, and no key is given. Set"
-                    + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or name a key in the block encryption.");
+            throw new UserError("The topology enforces state encryption, but no key is configured. Set" + " SKEP_STATE_PASSPHRASE or SKEP_STATE_PASSPHRASE_FILE, or add a key to the encryption block.");
         }
         return new StateEncryption(key, fallbacks, key.isEmpty());
     }
@@ -64,10 +63,10 @@ public final class EncryptionKeys {
         };
     }
 
-    /** Without the line end that editors put there. */
     /**
-     * Returns the passphrase in a file. Earlier releases took a UTF-8 byte order mark as part of the passphrase, so that reading follows as a
-     * fallback; it is the only one if the passphrase is too short without the mark.
+     * Returns the passphrase in a file, without a trailing line terminator. Earlier releases treated a UTF-8 byte order
+     * mark as part of the passphrase, so that variant is added as a fallback. It is the only key if the passphrase is
+     * too short without the mark.
      */
     private List<KeySource> inFile(String file) {
         try {
@@ -79,7 +78,7 @@ public final class EncryptionKeys {
             KeySource withMark = new Passphrase(BYTE_ORDER_MARK + text);
             return Passphrase.isLongEnough(text) ? List.of(new Passphrase(text), withMark) : List.of(withMark);
         } catch (IOException failed) {
-            throw new UserError("Cannot read the passphrase of the state in " + folder.resolve(file) + ".", failed);
+            throw new UserError("Cannot read the state passphrase from " + folder.resolve(file) + ".", failed);
         }
     }
 }

@@ -9,17 +9,18 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What is kept of the serials so far, to look at and to go back to. */
+/** The retained history of a state, one generation per serial, for inspection and rollback. */
 public final class Generations {
     private final Backend shelf;
     private final StateCodec texts;
 
     /**
-     * One serial.
+     * What is retained of one serial.
      *
-     * @param opened what began it; empty where its journal is gone or cannot be read
-     * @param outcome in a word: {@code complete}, {@code failed}, {@code stopped}; empty where it was killed or that is unknown
-     * @param state as it was at its end; empty where the snapshot is missing or damaged
+     * @param opened the entry that started it; empty if its journal is missing or unreadable
+     * @param outcome {@code complete}, {@code failed} or {@code stopped}; empty if the run was killed or the outcome is
+     *     unknown
+     * @param state the state at its end; empty if the snapshot is missing or damaged
      */
     public record Generation(
             long serial, Optional<JournalEntry.Opened> opened, Optional<String> outcome, Optional<State> state) {}
@@ -29,13 +30,13 @@ public final class Generations {
         this.texts = texts;
     }
 
-    /** The highest serial there is any trace of. */
+    /** Returns the highest serial that has a snapshot or a journal. */
     public Optional<Long> newest() {
         SortedSet<Long> serials = serials();
         return serials.isEmpty() ? Optional.empty() : Optional.of(serials.last());
     }
 
-    /** All there are, the oldest first. */
+    /** Returns all generations, oldest first. */
     public List<Generation> list() {
         List<Generation> list = new ArrayList<>();
         for (long serial : serials()) {
@@ -53,11 +54,14 @@ public final class Generations {
         return list;
     }
 
-    /** The state at the end of a serial; fails with {@link UserError} where it is not kept or is damaged. */
+    /**
+     * Returns the state at the end of a serial.
+     *
+     * @throws UserError if its snapshot is missing or damaged
+     */
     public State at(long serial) {
         byte[] bytes = shelf.read(ObjectName.SNAPSHOT.of(serial))
-                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + shelf.place()
-                        + ". skep state generations lists all there are."));
+                .orElseThrow(() -> new UserError("There is no generation " + serial + " in " + shelf.place() + ". Run `skep state generations` to list them."));
         return texts.snapshot(bytes, shelf.place() + "/" + ObjectName.SNAPSHOT.of(serial));
     }
 

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** A lock that this process took. It says regularly that it is at work, and tells whether another took the lock over. */
+/**
+ * A state lock that this process holds. It writes heartbeats in the background and detects when another process takes
+ * the lock over.
+ */
 final class HeldLock implements StateLock, LockFence {
     private static final int BEATS_IN_A_LEASE = 4;
 
@@ -38,10 +41,7 @@ final class HeldLock implements StateLock, LockFence {
     @Override
     public void mustHold() {
         if (shelf.has(ObjectName.LOCK.of(record.token() + 1)) || !shelf.has(ObjectName.LOCK.of(record.token()))) {
-            StateLockedException lost = new StateLockedException("This run was not heard of for so long that another took the lock on the state in "
-                    + shelf.place()
-                    + " over, or somebody broke it. Nothing more was written and no further step is begun."
-                    + " Look at what the other run does, then run plan again.");
+            StateLockedException lost = new StateLockedException("This run lost the lock on the state in " + shelf.place() + ": its lease expired and another run took over, or the lock was force-unlocked." + " Nothing more was written, and no more steps will start." + " Check what the other run is doing, then run `skep plan` again.");
             unheard.ifPresent(lost::addSuppressed);
             throw lost;
         }
@@ -58,7 +58,10 @@ final class HeldLock implements StateLock, LockFence {
         }
     }
 
-    /** A disk that is full for a moment must not end an apply: as long as nobody took the lock over, nothing is lost. */
+    /**
+     * Writes a heartbeat and tolerates a failure. A briefly full disk must not abort an apply, and nothing is lost
+     * unless another process takes the lock over.
+     */
     private void sayThatItIsAtWork() {
         try {
             shelf.put(ObjectName.BEAT.of(record.token()), pace.now().toString().getBytes(StandardCharsets.UTF_8));
@@ -73,7 +76,7 @@ final class HeldLock implements StateLock, LockFence {
         end(() -> shelf.claim(ObjectName.FREE.of(record.token()), new byte[0]));
     }
 
-    /** Ends the lock by removing it together with everything else on the shelf. */
+    /** Releases the lock by removing it together with every other object in the backend. */
     void closeAndClear() {
         end(shelf::clear);
     }
@@ -84,7 +87,7 @@ final class HeldLock implements StateLock, LockFence {
             heart.join();
             release.run();
         } catch (InterruptedException _) {
-            // The gate opens all the same, and this process no longer counts as a holder once it ends.
+            // The process lock is still released, and the lease can be taken over once this process ends.
             Thread.currentThread().interrupt();
         }
     }

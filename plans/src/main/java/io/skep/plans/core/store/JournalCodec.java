@@ -20,9 +20,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The text of a journal: one line an entry, {@code <CRC-32C as 8 hex digits> <JSON>}. The sum of a line is over the sum of the line before
- * it and its own JSON, so that a line that was doubled, left out or brought in from elsewhere shows; in format 1 it was over the JSON alone.
- * A last line that is torn was never relied on, for it is durable before anybody relies on it; damage anywhere else is an error.
+ * Serializes a journal with one line per entry: {@code <CRC-32C as 8 hex digits> <JSON>}. Each checksum covers the
+ * previous line's checksum and the line's own JSON, which detects duplicated, omitted and foreign lines. In format 1,
+ * it covered only the JSON.
+ *
+ * <p>A truncated last line is dropped, which is safe because nothing relies on an entry before it is durable. Damage
+ * anywhere else is an error.
  */
 public final class JournalCodec {
     private static final List<FormatMigration> UPGRADES = List.of(JournalCodec::withOperation);
@@ -38,10 +41,11 @@ public final class JournalCodec {
     public record Line(int format, long serial, JournalEntry entry) {}
 
     /**
-     * What a journal says.
+     * The parsed content of a journal.
      *
-     * @param torn whether a last line was cut short and dropped
-     * @param damaged the numbers of lines that cannot be read though more follow, from 1; none unless damage was to be passed over
+     * @param torn whether a truncated last line was dropped
+     * @param damaged the 1-based numbers of the other unreadable lines; empty unless read with {@link
+     *     #passingOverDamage}
      */
     public record Content(List<Line> lines, boolean torn, List<Integer> damaged) {
         public Content {
@@ -51,9 +55,9 @@ public final class JournalCodec {
     }
 
     /**
-     * The text of a lineage's journals, sealed line by line where there is a key.
+     * Creates a codec for the journals of one lineage. If there is a key, each line is encrypted separately.
      *
-     * @param lineage need not be known for reading
+     * @param lineage may be empty for reading
      */
     public JournalCodec(StoredJson form, StateEncryption sealing, String lineage) {
         this.form = form;
@@ -61,7 +65,9 @@ public final class JournalCodec {
         this.lineage = lineage;
     }
 
-    /** Writes the lines of one journal in order. Safe for any thread as long as what it returns is kept in the order of the calls. */
+    /**
+     * Serializes the lines of one journal. Thread-safe, provided that the results are stored in the order of the calls.
+     */
     public final class Writer {
         private final long serial;
         private final EncryptedLines seal;
@@ -72,7 +78,7 @@ public final class JournalCodec {
             this.seal = new EncryptedLines(sealing, new EncryptionContext("journal", lineage, serial));
         }
 
-        /** The bytes of the next entries, each with its line end. */
+        /** Returns the stored form of the next entries, each newline-terminated. */
         public synchronized byte[] lines(List<JournalEntry> entries) {
             StringBuilder text = new StringBuilder();
             for (JournalEntry entry : entries) {
@@ -84,23 +90,31 @@ public final class JournalCodec {
         }
     }
 
-    /** What writes a new journal for the apply with a serial. */
+    /** Returns a writer for a new journal with the given serial. */
     public Writer writer(long serial) {
         return new Writer(serial);
     }
 
-    /** Every entry of a journal. {@code name} is the journal in messages; damage is a {@link UserError}. */
+    /**
+     * Parses all entries of a journal.
+     *
+     * @param name the name of the journal in messages
+     * @throws UserError if the journal is damaged
+     */
     public Content read(byte[] bytes, String name) {
         Content content = content(EncryptedLines.opened(sealing, bytes, name, true), name);
         if (!content.damaged().isEmpty()) {
             throw new UserError(
-                    name + " is damaged at line " + content.damaged().getFirst()
-                            + ", with more lines behind it. Nothing was changed. To go on with what can still be read, type: skep recover");
+                    name + " is damaged at line " + content.damaged().getFirst() + ", and more lines follow. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
         }
         return content;
     }
 
-    /** Every entry that can be read, whatever stands between. A newer format is a {@link UserError} here too. */
+    /**
+     * Parses all readable entries and skips damaged lines.
+     *
+     * @throws UserError if the journal has a newer format
+     */
     public Content passingOverDamage(byte[] bytes, String name) {
         return content(EncryptedLines.opened(sealing, bytes, name, false), name);
     }
@@ -131,12 +145,15 @@ public final class JournalCodec {
         return new Content(lines, torn, damaged);
     }
 
-    /** A last line without its line end, be it lost or changed, counts where its sum fits. */
+    /** Parses a last line whose newline is missing or corrupted. It is accepted if its checksum matches. */
     private Optional<JsonNode> last(byte[] bytes, int start, String before) {
         return checked(bytes, start, bytes.length, before).or(() -> checked(bytes, start, bytes.length - 1, before));
     }
 
-    /** A power cut can leave a file with its new length before its new content. */
+    /**
+     * Returns whether the rest contains a zero byte. A power failure can leave a file with its new length but without
+     * its new content.
+     */
     private static boolean hasHole(byte[] bytes, int start) {
         for (int at = start; at < bytes.length; at++) {
             if (bytes[at] == 0) {
@@ -149,10 +166,9 @@ public final class JournalCodec {
     private Line line(JsonNode tree, String name, int number) {
         JsonNode format = tree.path("format");
         if (!format.isIntegralNumber() || !format.canConvertToInt() || format.intValue() < 1) {
-            throw new UserError("Line " + number + " of " + name + " has no format. Nothing was changed.");
+            throw new UserError("Line " + number + " of " + name + " has no format version. Nothing was changed.");
         } else if (format.intValue() > FORMAT) {
-            throw new NewerFormatException(name + " was written by a newer skep (format " + format.intValue()
-                    + "; this one knows " + FORMAT + "). Nothing was changed. Use that version of skep.");
+            throw new NewerFormatException(name + " was written by a newer skep (format " + format.intValue() + "; this version supports " + FORMAT + "). Nothing was changed. Upgrade skep.");
         }
         try {
             FormatMigration.toNewest(tree, format.intValue(), UPGRADES);
@@ -165,7 +181,7 @@ public final class JournalCodec {
         }
     }
 
-    /** From format 1: whatever was journaled then was an apply. */
+    /** Migrates from format 1, in which every journal belonged to an apply. */
     private static void withOperation(ObjectNode line) {
         if (line.path("entry").path("opened") instanceof ObjectNode opened) {
             opened.put("operation", "apply");

@@ -13,10 +13,13 @@ import java.util.SortedSet;
 import java.util.UUID;
 
 /**
- * The lock on a shelf. Each holding has a number, its token, and is taken by claiming {@code lock-<token>}: of all who try, one can. A token
- * once given is never given again, so that a holder finds out that it lost the lock by looking for the next token, whatever it slept
- * through. A holder that ended without giving the lock up is followed at once where its process is provably gone, and else when its lease ran out;
- * in both cases only through the gate, which a living process on this machine keeps shut even while it is frozen.
+ * Implements the state lock as a series of leases in a backend. Each lease has a fencing token and is acquired by
+ * creating {@code lock-<token>}, which only one contender can do. Tokens are never reused, so a holder can detect that
+ * it lost the lock by checking for the next token, however long it was suspended.
+ *
+ * <p>A lease that was not released can be taken over at once if its process has provably ended, and otherwise when it
+ * expires. Both cases also require the process lock, which a live process on this machine holds even while it is
+ * suspended.
  */
 public final class Leases {
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
@@ -33,7 +36,7 @@ public final class Leases {
 
         record Busy(Optional<LockHolder> holding) implements Attempt {}
 
-        /** Another was quicker; things are different now. */
+        /** Another process changed the lock during the attempt, which should be retried at once. */
         record Overtaken() implements Attempt {}
     }
 
@@ -44,17 +47,21 @@ public final class Leases {
         this.lease = lease;
     }
 
-    /** Who holds the lock now, alive or not. */
+    /** Returns the current holder of the lock, whether or not its process is alive. */
     public Optional<LockHolder> holder() {
         return last().flatMap(this::holding).filter(holding -> !holding.free());
     }
 
-    /** How a holder fares, seen from here and now. */
+    /** Returns the current health of a holder, as far as this machine can determine it. */
     public LockHolder.Health health(LockHolder holding) {
         return holding.health(here, pace.now());
     }
 
-    /** Takes the lock; fails with {@link StateLockedException} when patience is at its end. */
+    /**
+     * Acquires the lock.
+     *
+     * @throws StateLockedException if it is still held after the timeout
+     */
     HeldLock take(String operation, Duration patience) throws InterruptedException {
         Instant until = pace.now().plus(patience);
         while (true) {
@@ -74,25 +81,24 @@ public final class Leases {
     }
 
     /**
-     * Breaks the lock with this id, so that the next may take it. Its holder, should it go on, writes nothing more.
+     * Force-unlocks the lock with this ID so that another process can acquire it. If its holder resumes, it can no
+     * longer write.
      *
-     * @return the holding that was broken
-     * @throws UserError where nobody holds it, or under another id
+     * @return the previous holder
+     * @throws UserError if the state is not locked, or the lock has a different ID
      */
     public LockHolder force(String id) {
         LockHolder holding = holder().orElseThrow(() -> new UserError(
-                "Nobody holds the lock on the state in " + shelf.place() + ": there is nothing to break."));
+                "The state in " + shelf.place() + " is not locked. There is nothing to unlock."));
         if (!holding.record().id().equals(id)) {
-            throw new UserError("The lock on the state in " + shelf.place() + " has the id "
-                    + holding.record().id() + " and not " + id + ". It is held: " + holding.record()
-                    + ". skep lock show tells more.");
+            throw new UserError("The lock on the state in " + shelf.place() + " has the ID " + holding.record().id() + ", not " + id + ". It is held for " + holding.record() + ". Run `skep lock show` for details.");
         }
         serverLock().filter(lock -> lock.belongsTo(holding.record())).ifPresent(shelf::release);
         long token = holding.record().token() + 1;
         byte[] record = texts.lock(record("force-unlock", token, token));
         if (!shelf.claim(ObjectName.LOCK.of(token), record)) {
             throw new StateLockedException(
-                    "Another run took the lock over meanwhile. Nothing was broken. skep lock show tells which.");
+                    "Another run has just acquired the lock. Nothing was unlocked. Run `skep lock show` for details.");
         }
         shelf.claim(ObjectName.FREE.of(token), new byte[0]);
         return holding;
@@ -103,13 +109,13 @@ public final class Leases {
         return shelf.serverLock();
     }
 
-    /** Releases the server's lock. If the same process holds the lease, that is broken too. */
+    /** Releases the server's lock. If the same process holds the lease, that is force-unlocked too. */
     public void force(ServerLock lock) {
         shelf.release(lock);
         holder().map(LockHolder::record).filter(lock::belongsTo).ifPresent(lease -> force(lease.id()));
     }
 
-    /** Waits for the server's lock as it does for the lease. */
+    /** Makes one attempt. Until the deadline, a held server lock counts as busy, like a held lease. */
     private Attempt attempt(String operation, Instant until) {
         try {
             return attempt(operation);
@@ -169,7 +175,10 @@ public final class Leases {
         return Optional.of(new HeldLock(shelf, mine, gate, pace));
     }
 
-    /** The smallest first: while a token is there, all after it are, so that a holder can tell that it was followed. */
+    /**
+     * Removes the objects of old leases, lowest token first. As long as a token exists, all later ones do too, so a
+     * holder can detect a takeover.
+     */
     private void forgetOldTokens(LockRecord mine) {
         SortedSet<String> names = shelf.names();
         for (long old : ObjectName.LOCK.numbersIn(names).headSet(mine.token() - TOKENS_THAT_STAY)) {
@@ -222,16 +231,13 @@ public final class Leases {
 
     private String message(Optional<LockHolder> holding, Duration patience) {
         String who =
-                holding.map(each -> each.record().toString()).orElse("by a process that has not yet said who it is");
-        String waited = patience.isZero() ? "" : " Waited " + patience.toSeconds() + "s for it.";
+                holding.map(each -> each.record().toString()).orElse("an operation by a process that has not identified itself yet");
+        String waited = patience.isZero() ? "" : " Waited " + patience.toSeconds() + "s for the lock.";
         String silent = holding.filter(
                         each -> each.silence(pace.now()).compareTo(each.record().leaseLength()) > 0)
                 .map(each ->
-                        " It was not heard of for " + each.silence(pace.now()).toSeconds()
-                                + "s. If it will never go on, end that process, or type: skep force-unlock "
-                                + each.record().id())
+                        " The holder has sent no heartbeat for " + each.silence(pace.now()).toSeconds() + "s. If it will not resume, stop that process or run `skep force-unlock " + each.record().id() + "`.")
                 .orElse("");
-        return "The state in " + shelf.place() + " is in use: " + who + "." + waited + silent
-                + " Wait until that ends, or type -lock-timeout=5m to wait for it here.";
+        return "The state in " + shelf.place() + " is locked for " + who + "." + waited + silent + " Try again when that operation has finished, or pass -lock-timeout=5m to wait for it.";
     }
 }

@@ -1,12 +1,16 @@
 package io.skep.plans.core.store;
 
-/** Tells a process that lost its lock while it stood still that it may write no more. */
+/** Stops a process from writing after it has lost the state lock, for example while it was suspended. */
 @FunctionalInterface
 public interface LockFence {
 
-    /** For whoever renounced the lock. */
+    /** The fence for callers that run without the lock. It never throws. */
     LockFence NONE = () -> {};
 
-    /** Fails with {@link io.skep.plans.failure.StateLockedException} where another took the lock over since. */
+    /**
+     * Checks that this process still holds the lock.
+     *
+     * @throws io.skep.plans.failure.StateLockedException if another process has taken it over
+     */
     void mustHold();
 }

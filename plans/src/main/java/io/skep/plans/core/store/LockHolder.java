@@ -5,24 +5,24 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Who holds or last held the lock.
+ * The current or most recent holder of a state lock.
  *
- * @param heard when the holder last said that it is at work
- * @param free whether it gave the lock up
+ * @param heard the time of its last heartbeat
+ * @param free whether it has released the lock
  */
 public record LockHolder(LockRecord record, Instant heard, boolean free) {
 
-    /** How the holder fares, as far as it can be told from here. */
+    /** The health of a holder, as far as this machine can determine it. */
     public enum Health {
-        /** It was heard of within its lease, or its process runs. */
+        /** Its last heartbeat is within the lease, and its process is not known to have ended. */
         AT_WORK,
-        /** It was not heard of for longer than its lease; it may be frozen. */
+        /** Its lease has expired. The process may only be suspended. */
         SILENT,
-        /** Its process is gone. */
+        /** Its process has ended. */
         DEAD
     }
 
-    /** What can be told of the holder at a moment. */
+    /** Returns the health of the holder at the given time, as seen by the given process. */
     public Health health(ProcessIdentity here, Instant now) {
         if (here.knowsDead(record)) {
             return Health.DEAD;
@@ -30,7 +30,7 @@ public record LockHolder(LockRecord record, Instant heard, boolean free) {
         return silence(now).compareTo(record.leaseLength()) > 0 ? Health.SILENT : Health.AT_WORK;
     }
 
-    /** For how long it was not heard of. */
+    /** Returns the time since the last heartbeat. */
     public Duration silence(Instant now) {
         return Duration.between(heard, now);
     }

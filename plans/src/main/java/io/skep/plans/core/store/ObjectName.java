@@ -6,21 +6,23 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a state's things are called on its shelf, by number: of the serial, or of a lock's token. */
+/**
+ * The naming patterns of a state's objects in a backend. Each name contains a number, such as a serial or a lock token.
+ */
 public enum ObjectName {
-    /** The state as it was at the end of a serial. */
+    /** The state at the end of a serial. */
     SNAPSHOT("state-", ".json"),
-    /** What the operation with a serial did. */
+    /** The changes made in a serial. */
     JOURNAL("journal-", ".jsonl"),
     /** The generated keys, encrypted. */
     KEYS("keys-", ".json"),
-    /** Who holds the lock by a token. */
+    /** The lock record for a token. */
     LOCK("lock-", ".json"),
-    /** When that holder was last heard of. */
+    /** The time of the last heartbeat for a token. */
     BEAT("beat-", ""),
-    /** That the holder gave the lock up. */
+    /** Marks the lock with a token as released. */
     FREE("free-", ""),
-    /** The operating system's lock. */
+    /** The process lock. */
     GATE("gate-", "");
 
     private static final int DIGITS = 18;
@@ -36,12 +38,12 @@ public enum ObjectName {
                 Pattern.compile(Pattern.quote(before) + "(0|[1-9]\\d{0," + (DIGITS - 1) + "})" + Pattern.quote(after));
     }
 
-    /** The name with a number: {@code state-5.json}. */
+    /** Returns the name for a number, such as {@code state-5.json}. */
     public String of(long number) {
         return before + number + after;
     }
 
-    /** The numbers that such names have among these. */
+    /** Returns the numbers of the names that match this pattern. */
     public SortedSet<Long> numbersIn(Collection<String> names) {
         SortedSet<Long> numbers = new TreeSet<>();
         for (String name : names) {

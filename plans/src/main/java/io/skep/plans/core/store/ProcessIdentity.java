@@ -10,17 +10,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which process this is, told so that another can find out whether it still runs: Linux names the machine in {@code /etc/machine-id}, each
- * start of it in {@code /proc/sys/kernel/random/boot_id}, and the set of process ids in {@code /proc/self/ns/pid}.
+ * Identifies a process so that another process can determine whether it is still running. On Linux, {@code
+ * /etc/machine-id} identifies the machine, {@code /proc/sys/kernel/random/boot_id} the boot, and {@code
+ * /proc/self/ns/pid} the PID namespace.
  *
- * @param boot the id of the machine's start; empty where unknown
- * @param ids which set of process ids {@code pid} is from; containers have sets of their own
- * @param started when it began, in milliseconds since 1970; 0 where unknown
+ * @param boot the boot ID; empty if unknown
+ * @param ids the PID namespace of {@code pid}; containers have their own
+ * @param started the start time of the process in epoch milliseconds; 0 if unknown
  */
 public record ProcessIdentity(String machineName, String machine, String boot, String ids, long pid, long started) {
     private static final long CLOCK_IS_SET_BY_LESS = 10_000;
 
-    /** This one. */
+    /** Returns the identity of the current process. */
     public static ProcessIdentity now() {
         String name = firstLine(Path.of("/proc/sys/kernel/hostname")).orElseGet(ProcessIdentity::hostName);
         long pid = ProcessHandle.current().pid();
@@ -33,17 +34,20 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
                 started(pid).orElse(0L));
     }
 
-    /** As it stands in the record of a lock. */
+    /** Returns the boot ID and PID namespace in the form that a lock record stores. */
     String bootAndIds() {
         return boot + "/" + ids;
     }
 
-    /** Whether the process that took a lock has provably ended. False where that cannot be told from here. */
+    /**
+     * Returns whether the process that acquired a lock has provably ended. Returns false if this process cannot
+     * determine that.
+     */
     boolean knowsDead(LockRecord lock) {
         return knowsDead(lock.machine(), lock.boot(), lock.pid(), lock.started());
     }
 
-    /** The same for any process. */
+    /** Returns whether another process has provably ended. */
     boolean knowsDead(ProcessIdentity other) {
         return knowsDead(other.machine, other.bootAndIds(), other.pid, other.started);
     }
@@ -58,7 +62,7 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
         return !itsBoot.isEmpty() && !boot.isEmpty() && !itsBoot.equals(boot);
     }
 
-    /** Returns whether this process took the lock. */
+    /** Returns whether this process acquired the lock. */
     boolean holds(LockRecord lock) {
         return lock.machine().equals(machine)
                 && lock.boot().equals(bootAndIds())
@@ -81,7 +85,7 @@ public record ProcessIdentity(String machineName, String machine, String boot, S
                 .map(Instant::toEpochMilli);
     }
 
-    /** The last resort, for it asks the name service, which may take seconds to answer. */
+    /** Looks up the host name. This is the last resort, because the name service may take seconds to respond. */
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What can still be read of a state.
+ * What is still readable of a state.
  *
- * @param state empty where nothing can
+ * @param state the salvaged state; empty if nothing is readable
  * @param whole whether nothing is missing or damaged
- * @param told what was found, each a sentence for people
+ * @param told the findings, as sentences for the user
  */
 public record SalvageResult(Optional<State> state, boolean whole, List<String> told) {
 
-    /** Where there is no trace of a state. */
+    /** The result if no state files exist. */
     public static final SalvageResult NOTHING = new SalvageResult(Optional.empty(), false, List.of());
 
     public SalvageResult {

@@ -22,10 +22,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Keeps the generated keys of a checkout and those in the backend in step. The backend holds them in {@code keys-N.json}, always encrypted.
+ * Synchronizes the generated keys of a checkout with those in the backend. The backend holds them in {@code
+ * keys-N.json}, always encrypted.
  *
- * <p>The backend's version of a file wins. Only a running apply replaces or deletes one; any other lock holder only adds files that the backend
- * is missing. A stale or damaged checkout therefore cannot overwrite the team's keys.
+ * <p>The backend's version of a file wins. Only a running apply replaces or deletes one; any other lock holder only
+ * adds files that the backend is missing. A stale or damaged checkout therefore cannot overwrite the team's keys.
  */
 public final class SharedKeys {
     private final Backend shelf;
@@ -64,8 +65,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Re-encrypts the keys with the key that the next snapshot will have. Without encryption they leave the backend, once this checkout has
-     * them.
+     * Re-encrypts the keys with the key of the next snapshot. If encryption is off, downloads the keys and removes them
+     * from the backend.
      */
     synchronized void rewrite(State state, LockFence fence) {
         download(state.lineage(), true);
@@ -79,7 +80,10 @@ public final class SharedKeys {
         }
     }
 
-    /** Returns a journal that protects the keys a step wrote before it records the step: git ignores them, and an encrypted backend has them. */
+    /**
+     * Returns a journal that protects the keys that a step wrote before it records the step: it makes git ignore them
+     * and, if the state is encrypted, uploads them.
+     */
     synchronized Journal uploading(Journal journal, State state, LockFence fence) {
         SortedMap<String, String> before = encryption.seals() ? directory.read() : new TreeMap<>();
         Runnable upload = () -> {
@@ -128,8 +132,8 @@ public final class SharedKeys {
     }
 
     /**
-     * Writes exported keys into the checkout, from where the next write of the state uploads them. Keys that the backend has already take
-     * precedence: the hosts trust those, however old the pushed state is.
+     * Writes exported keys into the checkout, from where the next write of the state uploads them. Keys that are
+     * already in the backend take precedence, because the hosts trust those regardless of the age of the pushed state.
      */
     public synchronized void receive(String exported, String name) {
         KeyBundle bundle = KeyBundle.decrypt(exported.getBytes(StandardCharsets.UTF_8), name, encryption);
@@ -159,7 +163,10 @@ public final class SharedKeys {
         before.putAll(now);
     }
 
-    /** A file that is gone locally may have been deleted by mistake, so the state must agree. */
+    /**
+     * Removes keys from the backend that are missing locally and that no resource needs. A local deletion alone may be
+     * a mistake.
+     */
     private synchronized void dropUnused(State state, LockFence fence) {
         Set<String> local = directory.read().keySet();
         SortedMap<String, String> files = new TreeMap<>(stored);
@@ -234,7 +241,7 @@ public final class SharedKeys {
         KeyBundle bundle = new KeyBundle(state.lineage(), files);
         fence.mustHold();
         if (!shelf.keep(ObjectName.KEYS.of(newest + 1), bundle.encrypt(encryption))) {
-            throw new StateLockedException("Another process changed the keys in " + shelf.place() + ". Run plan again.");
+            throw new StateLockedException("Another process changed the keys in " + shelf.place() + ". Run `skep plan` again.");
         }
         newest++;
         stored = bundle.files();

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
-/** Reads the state on a shelf: the newest snapshot and every journal after it. Whatever does not fit together is an error, never less state. */
+/**
+ * Loads a state from a backend by replaying all later journals on the newest snapshot. Any inconsistency is an error;
+ * the loader never returns a partial state.
+ */
 final class StateLoader {
     private static final int TRIES = 5;
 
@@ -25,7 +28,7 @@ final class StateLoader {
         this.earlier = earlier;
     }
 
-    /** What was odd and could be mended; for people. */
+    /** Returns warnings for the user about problems that were repaired while loading. */
     List<String> remarks() {
         return List.copyOf(remarks);
     }
@@ -43,14 +46,12 @@ final class StateLoader {
                 return Optional.of(replayed(snapshot(bytes.get(), snapshots.last()), journals));
             }
         }
-        throw new UserError("Other runs of skep change the state in " + shelf.place() + " all the time. Try again.");
+        throw new UserError("Cannot read the state in " + shelf.place() + " because other skep processes keep changing it. Try again.");
     }
 
     private Optional<State> withoutSnapshot(SortedSet<Long> journals) {
         if (!journals.isEmpty()) {
-            throw new UserError("Every snapshot in " + shelf.place() + " is missing, but "
-                    + ObjectName.JOURNAL.of(journals.last()) + " is there. Nothing was changed."
-                    + " To go on with what can still be read, type: skep recover");
+            throw new UserError("Every snapshot in " + shelf.place() + " is missing, but " + ObjectName.JOURNAL.of(journals.last()) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
         }
         return earlier.get();
     }
@@ -58,8 +59,7 @@ final class StateLoader {
     private State snapshot(byte[] bytes, long serial) {
         State state = texts.snapshot(bytes, in(ObjectName.SNAPSHOT.of(serial)));
         if (state.serial() != serial) {
-            throw new UserError(in(ObjectName.SNAPSHOT.of(serial)) + " holds the state of serial " + state.serial()
-                    + ". Nothing was changed. Was it copied or renamed? To go on, type: skep recover");
+            throw new UserError(in(ObjectName.SNAPSHOT.of(serial)) + " contains the state of serial " + state.serial() + ". It may have been copied or renamed. Nothing was changed. Run `skep recover` to continue.");
         }
         return state;
     }
@@ -70,9 +70,7 @@ final class StateLoader {
         long expected = base.serial() + 1;
         for (long serial : after) {
             if (serial != expected++) {
-                throw new UserError(in(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but "
-                        + ObjectName.JOURNAL.of(serial) + " is there. Nothing was changed."
-                        + " To go on with what can still be read, type: skep recover");
+                throw new UserError(in(ObjectName.JOURNAL.of(serial - 1)) + " is missing, but " + ObjectName.JOURNAL.of(serial) + " exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
             }
             replay(serial, serial == after.last(), base, ledger);
         }
@@ -84,12 +82,10 @@ final class StateLoader {
         byte[] bytes = shelf.read(ObjectName.JOURNAL.of(serial)).orElseGet(() -> new byte[0]);
         JournalCodec.Content content = texts.journal(base.lineage()).read(bytes, name);
         if (content.torn() && !last) {
-            throw new UserError(name + " is cut short, but a later journal is there. Nothing was changed."
-                    + " To go on with what can still be read, type: skep recover");
+            throw new UserError(name + " is truncated, but a later journal exists. Nothing was changed." + " Run `skep recover` to continue with what is still readable.");
         } else if (content.torn()) {
             remarks.add(
-                    "The last line of " + name
-                            + " was cut short when skep was killed; nothing had relied on it. The next plan looks at what it was about.");
+                    "The last line of " + name + " was truncated when skep was killed. Nothing depended on it." + " The next plan refreshes the affected resource.");
         }
         for (JournalCodec.Line line : content.lines()) {
             mustFit(line, serial, base, name);
@@ -101,8 +97,7 @@ final class StateLoader {
         boolean other = line.entry() instanceof JournalEntry.Opened opened
                 && !opened.lineage().equals(base.lineage());
         if (other || line.serial() != serial) {
-            throw new UserError(name + " belongs to another state than the snapshot of serial " + base.serial()
-                    + " beside it. Nothing was changed. Restore both from the same copy, or type: skep recover");
+            throw new UserError(name + " belongs to a different state than the snapshot of serial " + base.serial() + ". Nothing was changed. Restore both from the same backup, or run `skep recover`.");
         }
     }
 

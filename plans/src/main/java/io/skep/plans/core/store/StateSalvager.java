@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads what can still be read of a damaged state: the newest snapshot that is whole, and every line after it that is. What a newer skep
- * wrote is no damage and is not passed over.
+ * Reads what is still readable of a damaged state: the newest intact snapshot and every intact journal line after it. A
+ * file from a newer skep is not treated as damage and is never skipped.
  */
 final class StateSalvager {
     private final Backend shelf;
@@ -42,14 +42,14 @@ final class StateSalvager {
             try {
                 Optional<State> state = shelf.read(name).map(bytes -> texts.snapshot(bytes, name));
                 if (state.isPresent() && state.get().serial() == serial) {
-                    told.add("Took the snapshot " + name + ".");
+                    told.add("Read the snapshot " + name + ".");
                     return state;
                 }
-                told.add("The snapshot " + name + " is gone or of another serial; passed over.");
+                told.add("Skipped the snapshot " + name + ": it is missing or has a different serial.");
             } catch (NewerFormatException newer) {
                 throw newer;
             } catch (UserError damaged) {
-                told.add("The snapshot " + name + " cannot be read; passed over.");
+                told.add("Skipped the snapshot " + name + ": it cannot be read.");
             }
         }
         return Optional.empty();
@@ -61,7 +61,7 @@ final class StateSalvager {
         for (long serial : journals) {
             while (expected < serial) {
                 told.add(
-                        "The journal " + ObjectName.JOURNAL.of(expected) + " is missing: what was done in it is not known.");
+                        "The journal " + ObjectName.JOURNAL.of(expected) + " is missing, so its changes are unknown.");
                 expected++;
             }
             expected = serial + 1;
@@ -70,13 +70,12 @@ final class StateSalvager {
         return ledger.state();
     }
 
-    /** Without any snapshot, what was done since the oldest journal is still known. */
+    /** Rebuilds the state without a snapshot, from the changes since the oldest readable journal. */
     private Optional<State> fromJournals(SortedSet<Long> journals) {
         for (long serial : journals) {
             for (JournalCodec.Line line : content(serial).lines()) {
                 if (line.entry() instanceof JournalEntry.Opened opened) {
-                    told.add("No snapshot can be read. What was done before " + ObjectName.JOURNAL.of(serial)
-                            + " is not known.");
+                    told.add("No snapshot can be read. Changes before " + ObjectName.JOURNAL.of(serial) + " are unknown.");
                     State nothing = new State(
                             opened.lineage(), serial - 1, opened.topology(), new TreeMap<>(), new TreeMap<>());
                     return Optional.of(replayed(nothing, journals.tailSet(serial)));
@@ -97,17 +96,17 @@ final class StateSalvager {
             boolean other = line.entry() instanceof JournalEntry.Opened opened
                     && !opened.lineage().equals(lineage);
             if (other || line.serial() != serial) {
-                told.add(name + " belongs to another state; passed over.");
+                told.add("Skipped " + name + ": it belongs to a different state.");
                 return;
             }
             ledger.enter(serial, line.entry());
         }
-        told.add("Took " + content.lines().size() + " lines of " + name + ".");
+        told.add("Read " + content.lines().size() + " lines of " + name + ".");
         content.damaged()
                 .forEach(number ->
-                        told.add("Line " + number + " of " + name + " cannot be read: what it said is not known."));
+                        told.add("Line " + number + " of " + name + " cannot be read, so its change is unknown."));
         if (content.torn()) {
-            told.add("The last line of " + name + " was cut short; nothing had relied on it.");
+            told.add("The last line of " + name + " was truncated. Nothing depended on it.");
         }
     }
 }

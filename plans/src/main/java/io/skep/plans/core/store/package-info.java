@@ -1,4 +1,6 @@
-/** The places a state can be kept in, one folder each. */
+/**
+ * Stores a state in any backend: serialization of snapshots and journals, locking, history, salvage and shared keys.
+ */
 @NullMarked
 package io.skep.plans.core.store;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many processes that want one lock. */
+/** Checks mutual exclusion when many processes contend for one lock. */
 @Tag("soak")
 class ContendedLockTest {
     private static final int PROCESSES = 8;
@@ -25,7 +25,7 @@ class ContendedLockTest {
     @TempDir
     Path folder;
 
-    /** Takes the lock again and again. While it holds it, nobody else may be where it is. */
+    /** Acquires the lock repeatedly and fails if another process is in the critical section. */
     static final class Contender {
         private Contender() {}
 
@@ -36,7 +36,7 @@ class ContendedLockTest {
             LocalStateStore store = new LocalStateStore(folder.resolve(".skep"), new ResourceTypes(List.of()), impatient());
             for (int round = Integer.parseInt(arguments[1]); round > 0; round--) {
                 try (StateLock _ = store.lock("apply", Duration.ofMinutes(10))) {
-                    Files.createFile(inside); // fails where another is inside
+                    Files.createFile(inside); // fails if another process holds the lock too
                     long count = Files.exists(counter) ? Long.parseLong(Files.readString(counter)) : 0;
                     Files.writeString(counter, Long.toString(count + 1));
                     Files.delete(inside);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of every format there ever was; those of a format are never changed once it was released. */
+/** Reads fixtures of every released format. The fixtures of a released format must never change. */
 class FormatsTest {
     @TempDir
     Path folder;
@@ -72,14 +72,14 @@ class FormatsTest {
     }
 
     @Test
-    void a_state_of_format_1_is_read() throws Exception {
+    void reads_a_state_in_format_1() throws Exception {
         formatOne();
 
         mustHoldWhatTheFixturesHold(store.load().orElseThrow());
     }
 
     @Test
-    void a_state_of_format_1_becomes_one_of_today_with_the_next_apply() throws Exception {
+    void the_next_apply_upgrades_a_state_in_format_1() throws Exception {
         formatOne();
         State old = store.load().orElseThrow();
 
@@ -98,16 +98,16 @@ class FormatsTest {
     }
 
     @Test
-    void an_older_skep_refuses_what_a_newer_one_left_in_its_place() throws Exception {
+    void an_upgrade_leaves_a_state_file_that_an_older_skep_rejects() throws Exception {
         formatOne();
         store.open(store.load().orElseThrow(), "test", "plan");
 
-        // The first skep read state.json and refused a format_version above 1.
+        // The first release read state.json and rejected a format_version above 1.
         assertThat(Files.readString(folder.resolve("state.json"))).contains("\"format_version\" : 2");
     }
 
     @Test
-    void a_kill_while_format_1_is_replaced_loses_nothing() throws Exception {
+    void a_kill_during_the_upgrade_from_format_1_loses_nothing() throws Exception {
         formatOne();
         State old = store.load().orElseThrow();
         store.open(old, "test", "plan");
@@ -125,7 +125,7 @@ class FormatsTest {
     }
 
     @Test
-    void a_state_of_format_2_is_read() throws Exception {
+    void reads_a_state_in_format_2() throws Exception {
         copy("version2", "state/state-1.json", "state/journal-2.jsonl");
 
         mustHoldWhatTheFixturesHold(store.load().orElseThrow());
@@ -134,7 +134,7 @@ class FormatsTest {
     }
 
     @Test
-    void plans_of_every_format_are_read() throws Exception {
+    void reads_plans_in_every_format() throws Exception {
         copy("version1", "saved.plan");
         Plan first = PlanFile.read(folder.resolve("saved.plan"), Bench.TYPES);
         assertThat(first.steps()).isNotEmpty();
@@ -145,7 +145,7 @@ class FormatsTest {
     }
 
     @Test
-    void a_newer_journal_and_a_newer_lock_are_refused() throws Exception {
+    void rejects_a_journal_and_a_lock_in_a_newer_format() throws Exception {
         store.begin("test", "lineage");
         String json = "{\"format\":3,\"serial\":1,\"entry\":{\"later\":{}}}";
         java.util.zip.CRC32C sum = new java.util.zip.CRC32C();
@@ -153,7 +153,7 @@ class FormatsTest {
         Files.writeString(folder.resolve("state/journal-1.jsonl"), "%08x %s%n".formatted((int) sum.getValue(), json));
         assertThatThrownBy(store::load)
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("newer skep (format 3; this one knows 2)");
+                .hasMessageContaining("newer skep (format 3; this version supports 2)");
 
         Files.writeString(folder.resolve("state/lock-1.json"), "{\"format\": 2}");
         assertThatThrownBy(() -> store.lock("apply", java.time.Duration.ZERO))

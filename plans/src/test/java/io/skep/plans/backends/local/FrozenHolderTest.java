@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that holds the lock, is frozen for longer than its lease, is followed by another, and goes on. */
+/**
+ * Suspends a lock holder past its lease, lets another process take over, and checks that the resumed holder cannot
+ * write.
+ */
 @Tag("soak")
 class FrozenHolderTest {
     private static final Duration LEASE = Duration.ofMillis(100);
@@ -44,7 +47,7 @@ class FrozenHolderTest {
         return new JournalEntry.Settled(ResourceState.settled(address, Entries.NONE, Entries.NONE, new TreeSet<>()));
     }
 
-    /** Each time it is told so it takes the lock and writes until it is refused, or closes now and then. */
+    /** For each byte of input, acquires the lock and writes one journal after another until a write is rejected. */
     static final class Writer {
         private Writer() {}
 
@@ -65,7 +68,10 @@ class FrozenHolderTest {
             }
         }
 
-        /** What happens to a lock of the operating system when the same process closes the same file elsewhere, or on some network file systems. */
+        /**
+         * Loses the operating system's lock, as happens when the process closes the same file elsewhere, or on some
+         * network file systems.
+         */
         private static void loseTheGate(Path folder) throws Exception {
             for (java.io.File gate :
                     folder.resolve(".skep/state").toFile().listFiles((_, name) -> name.startsWith("gate-"))) {
@@ -90,18 +96,18 @@ class FrozenHolderTest {
     }
 
     @Test
-    void a_holder_that_was_frozen_while_somebody_broke_its_lock_writes_nothing_more() throws Exception {
+    void a_suspended_holder_cannot_write_after_a_force_unlock() throws Exception {
         int rounds = Soak.size(12, 300);
         freeze(rounds, false);
-        Soak.report(rounds + " holders frozen past their lease, their lock broken, continued: 0 stale writes accepted");
+        Soak.report(rounds + " holders suspended past their lease, force-unlocked and resumed: 0 stale writes accepted");
     }
 
     @Test
-    void a_holder_that_was_frozen_after_it_lost_the_operating_systems_lock_is_followed_and_writes_nothing_more()
+    void a_suspended_holder_that_lost_its_process_lock_cannot_write_after_a_takeover()
             throws Exception {
         int rounds = Soak.size(12, 300);
         freeze(rounds, true);
-        Soak.report(rounds + " holders frozen past their lease and followed, continued: 0 stale writes accepted");
+        Soak.report(rounds + " holders suspended past their lease, taken over and resumed: 0 stale writes accepted");
     }
 
     private void freeze(int rounds, boolean losesItsGate) throws Exception {
@@ -151,7 +157,7 @@ class FrozenHolderTest {
     private void breakTheLock(LocalStateStore store) {
         LockHolder holding = store.leases().holder().orElseThrow();
         assertThatThrownBy(() -> store.lock("apply", Duration.ZERO))
-                .as("a living process keeps its lock, however long it is frozen")
+                .as("a live process keeps its lock, however long it is suspended")
                 .isInstanceOf(StateLockedException.class)
                 .hasMessageContaining("skep force-unlock " + holding.record().id());
         assertThat(store.leases().health(holding)).isEqualTo(LockHolder.Health.SILENT);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes that apply for ever, killed at random moments. */
+/** Kills real processes at random moments while they apply in a loop, and checks the state. */
 @Tag("soak")
 class KilledApplyTest {
     private static final int LONGEST_LIFE_MILLIS = 250;
@@ -32,7 +32,7 @@ class KilledApplyTest {
     @TempDir
     Path folder;
 
-    /** Applies one topology after another, and keeps count of what the store said is durable. */
+    /** Applies one topology after another and counts the entries that the store reported as durable. */
     static final class Applies {
         private Applies() {}
 
@@ -56,7 +56,7 @@ class KilledApplyTest {
         }
     }
 
-    /** Sets the tally to the serial and the number of its entries that are durable, each time that is certain. */
+    /** A store that sets the tally to the serial and the number of durable entries after each successful write. */
     private record Counted(StateStore store, Tally tally) implements StateStore {
         @Override
         public Optional<State> load() {
@@ -106,7 +106,7 @@ class KilledApplyTest {
     }
 
     @Test
-    void no_state_is_corrupt_and_no_record_is_lost_when_applies_are_killed() throws Exception {
+    void killing_an_apply_never_corrupts_the_state_or_loses_an_entry() throws Exception {
         int kills = Soak.size(12, 200);
         Random random = new Random(Soak.seed());
         Tally tally = new Tally(folder.resolve("tally"));
@@ -132,12 +132,11 @@ class KilledApplyTest {
                     .lines()
                     .size();
             assertThat(kept)
-                    .as("kill %d: entries that were said to be durable", kill)
+                    .as("kill %d: entries that were reported as durable", kill)
                     .isGreaterThanOrEqualTo(tally.second());
             lineage = state.lineage();
             before = state.serial();
         }
-        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost records, " + torn + " torn last lines, serial "
-                + before);
+        Soak.report(kills + " applies killed: 0 corrupt states, 0 lost entries, " + torn + " truncated last lines, serial " + before);
     }
 }

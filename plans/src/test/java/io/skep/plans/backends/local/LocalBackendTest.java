@@ -23,7 +23,7 @@ class LocalBackendTest extends BackendContract {
     }
 
     @Test
-    void the_gate_is_shut_while_somebody_is_through() {
+    void a_process_lock_is_exclusive() {
         try (Backend.Gate _ = shelf().pass("gate-0").orElseThrow()) {
             assertThat(shelf().pass("gate-0")).isEmpty();
             assertThat(shelf().pass("gate-1")).hasValueSatisfying(Backend.Gate::close);
@@ -31,7 +31,7 @@ class LocalBackendTest extends BackendContract {
     }
 
     @Test
-    void what_cannot_be_read_is_an_error_and_not_nothing() throws Exception {
+    void an_unreadable_file_is_an_error_rather_than_absent() throws Exception {
         Files.createDirectories(folder.resolve("state/state-1.json"));
 
         assertThatThrownBy(() -> shelf().read("state-1.json"))
@@ -40,7 +40,7 @@ class LocalBackendTest extends BackendContract {
     }
 
     @Test
-    void what_a_killed_process_left_half_written_is_not_seen() throws Exception {
+    void hides_temporary_files_and_deletes_stale_ones() throws Exception {
         shelf().keep("state-1.json", new byte[0]);
         Path left = Files.writeString(folder.resolve("state/.state-2.json.4711-1.new"), "{");
         Path longAgo = Files.writeString(folder.resolve("state/.state-2.json.4712-1.new"), "{");

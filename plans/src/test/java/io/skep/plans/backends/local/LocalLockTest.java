@@ -25,7 +25,7 @@ class LocalLockTest {
         return new LocalStateStore(folder, new ResourceTypes(List.of()), new FakePace());
     }
 
-    /** Another process that takes the lock, says so, and holds it until its input ends. */
+    /** A process that acquires the lock, prints "held", and holds the lock until its input ends. */
     static final class Holder {
         private Holder() {}
 
@@ -40,7 +40,7 @@ class LocalLockTest {
     }
 
     @Test
-    void two_in_one_process_cannot_both_hold_it() throws Exception {
+    void two_stores_in_one_process_cannot_both_hold_the_lock() throws Exception {
         try (StateLock _ = store().lock("apply", Duration.ZERO)) {
             assertThatThrownBy(() -> store().lock("plan", Duration.ofSeconds(3)))
                     .isInstanceOf(StateLockedException.class)
@@ -57,7 +57,7 @@ class LocalLockTest {
     }
 
     @Test
-    void two_processes_cannot_both_hold_it_and_a_killed_one_holds_it_no_longer() throws Exception {
+    void the_lock_excludes_other_processes_until_its_holder_is_killed() throws Exception {
         Process holder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-cp",

@@ -50,7 +50,7 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Test
-    void states_in_one_schema_are_apart() throws Exception {
+    void states_in_one_schema_are_isolated() throws Exception {
         depot().add("state-1.json", new byte[] {1});
         PostgresSettings other = new PostgresSettings(settings(server.port()).url(), "skep", state + " other");
 
@@ -58,7 +58,7 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_gate_lets_one_through_until_he_goes_or_his_connection_ends() throws Exception {
+    void a_process_lock_is_held_until_it_is_closed_or_its_connection_ends() throws Exception {
         try (CuttingProxy proxy = new CuttingProxy(server.port())) {
             PostgresBackend distant = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
             Backend.Gate gate = distant.pass("gate-0").orElseThrow();
@@ -80,7 +80,7 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Test
-    void after_a_lost_answer_the_depot_can_be_asked_again() throws Exception {
+    void reconnects_after_a_lost_response() throws Exception {
         try (CuttingProxy proxy = new CuttingProxy(server.port())) {
             PostgresBackend distant = new PostgresBackend(settings(proxy.port()), ENVIRONMENT);
             distant.add("state-0.json", new byte[0]);
@@ -92,7 +92,7 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_wrong_password_is_told_without_the_password() {
+    void reports_a_wrong_password_without_printing_it() {
         PostgresBackend wrong =
                 new PostgresBackend(settings(server.port()), Map.of("PGUSER", "bee", "PGPASSWORD", "CANARY"));
 
@@ -103,7 +103,7 @@ class PostgresBackendTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_database_that_is_not_there_is_told() {
+    void reports_a_missing_database() {
         PostgresSettings nowhere =
                 new PostgresSettings("postgresql://127.0.0.1:" + server.port() + "/nowhere", "skep", state);
 

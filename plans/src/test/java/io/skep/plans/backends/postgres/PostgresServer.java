@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A PostgreSQL server of the system's own package, in a folder of its own, on a free port of this machine. */
+/** Runs the system's PostgreSQL server in a temporary directory, on a free local port. */
 final class PostgresServer {
     static final String PASSWORD = "correct horse battery";
 
@@ -63,14 +63,15 @@ final class PostgresServer {
     }
 
     void stop() throws InterruptedException, IOException {
-        // What was started may be a program that started the server: the server ends when its first line of work is
-        // told to.
+        // The process may be a wrapper such as runuser, so signal its descendants to stop the server itself.
         process.descendants().forEach(ProcessHandle::destroy);
         Program.end(process);
         Program.output(asServer("rm", "-rf", folder.toString()));
     }
 
-    /** The server refuses to run as root. */
+    /**
+     * Returns a command that runs as the postgres user if the tests run as root, which the server refuses to run as.
+     */
     private static List<String> asServer(String... words) {
         List<String> all = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
@@ -95,6 +96,6 @@ final class PostgresServer {
 
     private static IllegalStateException missing() {
         return new IllegalStateException(
-                "This test needs a PostgreSQL server. Please type: apt-get install -y postgresql");
+                "This test needs a PostgreSQL server. Run `apt-get install -y postgresql`.");
     }
 }

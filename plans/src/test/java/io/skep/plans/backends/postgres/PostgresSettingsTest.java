@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PostgresSettingsTest {
 
     @Test
-    void an_address_may_be_written_as_people_write_it() {
+    void accepts_all_common_url_schemes() {
         for (String scheme : new String[] {"postgres", "postgresql", "jdbc:postgresql"}) {
             PostgresSettings settings = new PostgresSettings(scheme + "://db:5432/skep", "skep", "shop");
             assertThat(settings.url()).isEqualTo("jdbc:postgresql://db:5432/skep");
@@ -40,7 +40,7 @@ class PostgresSettingsTest {
     }
 
     @Test
-    void an_address_with_a_password_is_refused_without_repeating_it() {
+    void rejects_a_url_with_a_password_without_printing_it() {
         for (String url : new String[] {"postgres://bee:CANARY@db/skep", "postgres://db/skep?password=CANARY"}) {
             assertThatThrownBy(() -> new PostgresSettings(url, "skep", "shop"))
                     .isInstanceOf(UserError.class)
@@ -50,11 +50,11 @@ class PostgresSettingsTest {
     }
 
     @Test
-    void anything_that_is_no_plain_name_of_a_schema_is_refused() {
+    void rejects_an_invalid_schema_name_or_url_scheme() {
         for (String schema : new String[] {"", "a b", "x; DROP TABLE kept", "\"quoted\""}) {
             assertThatThrownBy(() -> new PostgresSettings("postgres://db/skep", schema, "shop"))
                     .isInstanceOf(UserError.class)
-                    .hasMessageContaining("no name of a schema");
+                    .hasMessageContaining("not a valid schema name");
         }
         assertThatThrownBy(() -> new PostgresSettings("mysql://db/skep", "skep", "shop"))
                 .isInstanceOf(UserError.class)
@@ -62,7 +62,7 @@ class PostgresSettingsTest {
     }
 
     @Test
-    void who_asks_is_found_in_the_environment() {
+    void reads_credentials_from_the_environment() {
         assertThat(PostgresSettings.properties(Map.of("PGUSER", "bee", "PGPASSWORD", "secret")))
                 .containsEntry("user", "bee")
                 .containsEntry("password", "secret");

@@ -60,7 +60,7 @@ class PostgresStateTest extends StateStoreContract {
     }
 
     @Test
-    void an_answer_that_was_lost_and_a_refused_connection_change_nothing() throws Exception {
+    void lost_responses_and_refused_connections_do_not_affect_the_journal() throws Exception {
         try (CuttingProxy proxy = new CuttingProxy(server.port())) {
             BackendStateStore distant =
                     new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
@@ -78,7 +78,7 @@ class PostgresStateTest extends StateStoreContract {
     }
 
     @Test
-    void a_frozen_holder_keeps_others_out_until_its_connection_ends() throws Exception {
+    void a_suspended_holder_keeps_the_lock_until_its_connection_ends() throws Exception {
         try (CuttingProxy proxy = new CuttingProxy(server.port())) {
             BackendStateStore frozen = new BackendStateStore(shelf(proxy.port()), new StateCodec(new ResourceTypes(List.of())), pace, 3, LEASE);
             try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {

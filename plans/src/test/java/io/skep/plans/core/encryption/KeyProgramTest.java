@@ -20,7 +20,7 @@ class KeyProgramTest {
     @TempDir
     Path folder;
 
-    /** A program that keeps what it was asked in the file {@code asked}. */
+    /** Creates a key program that logs its requests to the file {@code asked}. */
     private KeyProgram program(String... lines) throws IOException {
         String script = "read -r request; echo \"$request\" >>asked\n" + String.join("\n", lines) + "\n";
         Files.writeString(folder.resolve("key.sh"), script);
@@ -37,7 +37,7 @@ class KeyProgramTest {
     }
 
     @Test
-    void a_program_gives_a_key_once_and_finds_it_again_by_its_handle() throws Exception {
+    void requests_a_key_once_and_retrieves_it_by_its_handle() throws Exception {
         StateEncryption writing = StateEncryption.with(honest());
         byte[] kept = writing.sealed(PLACE, DOCUMENT);
         writing.sealed(PLACE, DOCUMENT);
@@ -55,29 +55,29 @@ class KeyProgramTest {
     }
 
     @Test
-    void a_program_that_refuses_says_why() throws Exception {
+    void reports_the_exit_code_and_stderr_of_a_failed_program() throws Exception {
         StateEncryption sealing = StateEncryption.with(program("echo 'token missing' >&2", "exit 3"));
 
         assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("/bin/sh gives no key: it ended with code 3: token missing");
+                .hasMessageContaining("/bin/sh did not return a key: it exited with code 3: token missing");
     }
 
     @Test
-    void answers_that_are_no_key_are_refused() throws Exception {
+    void rejects_responses_without_a_valid_key() throws Exception {
         for (String answer :
                 List.of("", "no json", "[]", "{}", "{\"key\":\"AAAA\",\"handle\":1}", "{\"key\":\"" + KEY + "\"}")) {
             StateEncryption sealing = StateEncryption.with(program("echo '" + answer + "'"));
             assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
                     .as(answer)
                     .isInstanceOf(UserError.class)
-                    .hasMessageContaining("gives no key")
+                    .hasMessageContaining("did not return a key")
                     .hasMessageNotContaining(KEY);
         }
     }
 
     @Test
-    void a_program_that_never_answers_is_ended() throws Exception {
+    void times_out_if_the_program_never_responds() throws Exception {
         program("exec sleep 600");
         StateEncryption sealing = StateEncryption.with(new KeyProgram(List.of("/bin/sh", "key.sh"), folder, 1));
 
@@ -87,16 +87,16 @@ class KeyProgramTest {
     }
 
     @Test
-    void an_endless_answer_is_cut_off() throws Exception {
+    void limits_the_size_of_a_response() throws Exception {
         StateEncryption sealing = StateEncryption.with(program("yes"));
 
         assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("gives no key");
+                .hasMessageContaining("did not return a key");
     }
 
     @Test
-    void a_program_that_is_not_there_is_named() {
+    void names_a_program_that_does_not_exist() {
         StateEncryption sealing = StateEncryption.with(new KeyProgram(List.of("./nowhere"), folder, 1));
 
         assertThatThrownBy(() -> sealing.sealed(PLACE, DOCUMENT))
@@ -105,7 +105,7 @@ class KeyProgramTest {
     }
 
     @Test
-    void a_file_of_a_passphrase_is_none_of_a_programs() throws Exception {
+    void does_not_run_the_program_for_a_file_encrypted_with_a_passphrase() throws Exception {
         StateEncryption passphrase = StateEncryption.with(
                 new Passphrase("correct horse battery", () -> new Argon2(8 * 1024, 1, 1, "AAAAAAAAAAAAAAAAAAAAAA==")));
         byte[] kept = passphrase.sealed(PLACE, DOCUMENT);
@@ -113,7 +113,7 @@ class KeyProgramTest {
 
         assertThatThrownBy(() -> program.opened("state", kept, "f"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("No key given here opens f");
+                .hasMessageContaining("No configured key decrypts f");
         assertThat(folder.resolve("asked")).doesNotExist();
     }
 }

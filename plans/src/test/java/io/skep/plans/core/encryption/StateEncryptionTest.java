@@ -30,7 +30,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void a_document_comes_back_and_cannot_be_read_meanwhile() {
+    void a_document_round_trips_and_is_unreadable_when_stored() {
         assertThat(sealed()).doesNotContain("canary").doesNotContain("horse").contains("\"serial\":7", "argon2id");
         assertThat(opened(ours, sealed())).isEqualTo(DOCUMENT);
         assertThat(opened(StateEncryption.with(passphrase("correct horse battery")), sealed()))
@@ -38,22 +38,22 @@ class StateEncryptionTest {
     }
 
     @Test
-    void the_same_document_is_never_the_same_bytes() {
+    void encrypting_twice_produces_different_bytes() {
         assertThat(sealed().lines().toList())
                 .doesNotContainAnyElementsOf(sealed().lines().toList());
     }
 
     @Test
-    void another_passphrase_opens_nothing() {
+    void rejects_a_wrong_passphrase() {
         assertThatThrownBy(() -> opened(StateEncryption.with(passphrase("wrong horse battery")), sealed()))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("No key given here opens state.json")
+                .hasMessageContaining("No configured key decrypts state.json")
                 .hasMessageContaining("fallback")
                 .hasMessageNotContaining("wrong horse");
     }
 
     @Test
-    void without_a_key_what_is_sealed_is_refused_with_what_to_give() {
+    void explains_how_to_configure_a_missing_key() {
         assertThatThrownBy(() -> opened(StateEncryption.NONE, sealed()))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("state.json is encrypted")
@@ -61,7 +61,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void every_changed_byte_is_found() {
+    void detects_any_modified_byte() {
         byte[] whole = ours.sealed(PLACE, DOCUMENT);
         for (int at = 0; at < whole.length; at++) {
             byte[] changed = whole.clone();
@@ -74,7 +74,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void every_shortened_file_is_found() {
+    void detects_any_truncation() {
         String whole = sealed();
         for (int length = 0; length < whole.length(); length++) {
             String torn = whole.substring(0, length);
@@ -83,24 +83,24 @@ class StateEncryptionTest {
     }
 
     @Test
-    void the_record_of_another_moment_does_not_fit_under_this_header() {
+    void rejects_a_record_under_the_header_of_another_file() {
         String header = sealed().lines().toList().get(0);
         String record = sealed().lines().toList().get(1);
 
         assertThatThrownBy(() -> opened(ours, header + "\n" + record + "\n"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("somebody without the key");
+                .hasMessageContaining("modified without the encryption key");
     }
 
     @Test
-    void a_document_of_another_kind_is_refused() {
+    void rejects_a_document_of_another_kind() {
         assertThatThrownBy(() -> ours.opened("plan", ours.sealed(PLACE, DOCUMENT), "my.plan"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("my.plan is no plan but a state");
+                .hasMessageContaining("my.plan is a state file, not a plan file");
     }
 
     @Test
-    void a_document_in_clear_is_refused_once_there_is_a_key_unless_told_otherwise() {
+    void rejects_plaintext_when_a_key_is_configured_unless_allowed() {
         String plain = new String(DOCUMENT, StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> opened(ours, plain))
@@ -125,7 +125,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void with_a_fallback_alone_what_was_sealed_is_read_and_written_in_clear() {
+    void with_only_a_fallback_it_decrypts_but_writes_plaintext() {
         StateEncryption leaving = new StateEncryption(Optional.empty(), List.of(passphrase("correct horse battery")), true);
 
         assertThat(opened(leaving, sealed())).isEqualTo(DOCUMENT);
@@ -133,7 +133,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void records_open_only_under_their_own_number_and_in_their_own_file() {
+    void a_record_decrypts_only_with_its_own_number_and_file() {
         EncryptionEnvelope journal = ours.envelope(new EncryptionContext("journal", "lineage", 8));
         String first = journal.seal(1, "one");
         String second = journal.seal(2, "two");
@@ -152,7 +152,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void a_header_of_a_newer_skep_says_so() {
+    void reports_a_header_in_a_newer_format() {
         assertThatThrownBy(() -> opened(ours, sealed().replace("{\"sealed\":1", "{\"sealed\":2")))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("newer skep (format 2");
@@ -167,14 +167,14 @@ class StateEncryptionTest {
                 "\"memory_kib\":\"much\"",
                 "\"memory_kib\":99999999999999999999"
             })
-    void a_forged_header_cannot_make_us_use_up_the_machine(String forged) {
+    void rejects_a_forged_memory_cost(String forged) {
         assertThatThrownBy(() -> opened(ours, sealed().replace("\"memory_kib\":8192", forged)))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("state.json");
     }
 
     @Test
-    void forged_times_lanes_names_and_salts_are_refused_too() {
+    void rejects_forged_passes_lanes_algorithms_and_salts() {
         for (String[] forged : new String[][] {
             {"\"passes\":1", "\"passes\":100000"},
             {"\"lanes\":1", "\"lanes\":4096"},
@@ -190,7 +190,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void a_short_passphrase_is_refused() {
+    void rejects_a_short_passphrase() {
         assertThatThrownBy(() -> new Passphrase("hunter2"))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("12 characters")
@@ -198,7 +198,7 @@ class StateEncryptionTest {
     }
 
     @Test
-    void a_file_is_sealed_with_the_recommended_parameters() {
+    void encrypts_with_the_recommended_parameters() {
         StateEncryption real = StateEncryption.with(new Passphrase("correct horse battery"));
 
         String kept = new String(real.sealed(PLACE, DOCUMENT), StandardCharsets.UTF_8);

@@ -36,7 +36,7 @@ class StoredJsonTest {
     private final StoredJson form = new StoredJson(new SecretDigest("lineage"), new ResourceTypes(List.of()));
 
     @Test
-    void two_states_keep_the_same_secret_with_digests_of_their_own() {
+    void two_states_store_the_same_secret_with_different_digests() {
         StoredJson other = new StoredJson(new SecretDigest("another"), new ResourceTypes(List.of()));
         Secret secret = new Secret(new Text("hush"), SOURCE);
         assertThat(form.text(secret)).contains(new SecretDigest("lineage").of(secret.inner()));
@@ -70,7 +70,7 @@ class StoredJsonTest {
 
     @ParameterizedTest
     @MethodSource("values")
-    void a_value_comes_back_as_it_was(Value value) {
+    void a_value_round_trips(Value value) {
         assertThat(form.read(form.parse(form.text(value)), Value.class)).isEqualTo(value);
         Entries holder = Entries.of(Map.of("inner", new Items(List.of(value))));
         assertThat(form.read(form.parse(form.readable(holder)), Value.class)).isEqualTo(holder);
@@ -79,7 +79,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void ordinary_numbers_look_as_people_write_them() {
+    void writes_ordinary_numbers_in_plain_notation() {
         assertThat(form.text(number("1000"))).isEqualTo("1000");
         assertThat(form.text(number("0.10"))).isEqualTo("0.1");
         assertThat(form.text(number("1E+1000000"))).isEqualTo("1E+1000000");
@@ -120,12 +120,12 @@ class StoredJsonTest {
                 "{\"$secret\": {\"digest\": \"x\", \"expression\": \"y\", \"captured\": {}, \"content\": \"z\"}}",
                 "{\"$secret\": {\"digest\": 1, \"expression\": \"y\", \"captured\": {}}}"
             })
-    void any_other_form_is_refused(String text) {
+    void rejects_a_malformed_value(String text) {
         assertThatThrownBy(() -> form.read(form.parse(text), Value.class)).isInstanceOf(JacksonException.class);
     }
 
     @Test
-    void a_value_that_is_nested_too_deeply_is_refused() {
+    void rejects_a_value_that_is_nested_too_deeply() {
         String deep = "[".repeat(300) + "]".repeat(300);
 
         assertThatThrownBy(() -> form.read(form.parse(deep), Value.class))
@@ -134,17 +134,17 @@ class StoredJsonTest {
     }
 
     @Test
-    void a_number_beyond_all_measure_is_refused() {
+    void rejects_a_number_with_an_out_of_range_exponent() {
         assertThatThrownBy(() -> form.parse("{\"a\": 1E99999999900000000}")).isInstanceOf(JacksonException.class);
     }
 
     @Test
-    void a_doubled_key_is_refused() {
+    void rejects_a_duplicate_key() {
         assertThatThrownBy(() -> form.parse("{\"a\": 1, \"a\": 2}")).isInstanceOf(JacksonException.class);
     }
 
     @Test
-    void a_change_says_which_it_is() {
+    void a_change_is_stored_under_its_type_name() {
         Address address = Address.each("host", "web", "a");
         Change change = new Change.Update(
                 address,
@@ -157,7 +157,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void a_step_is_read_back_by_its_name_and_an_unknown_one_is_refused() {
+    void reads_a_step_by_its_type_name_and_rejects_an_unknown_one() {
         Step note = new StateOnlyStep(Address.of("host", "a"), true);
 
         assertThat(form.text(note)).isEqualTo("{\"take-note\":{\"address\":\"host.a\",\"forgotten\":true}}");
@@ -170,7 +170,7 @@ class StoredJsonTest {
     }
 
     @Test
-    void a_secret_is_the_same_as_what_was_stored_of_it_and_as_nothing_else() {
+    void a_secret_matches_only_its_own_stored_digest() {
         SecretDigest digests = new SecretDigest("lineage");
         Value stored = new Items(List.of(new Masked(digests.of(new Text("CANARY-4711")), SOURCE)));
 

@@ -26,7 +26,7 @@ class KeyBundleTest {
     }
 
     @Test
-    void format_1_opens() throws IOException {
+    void decrypts_format_1() throws IOException {
         try (InputStream fixture = Objects.requireNonNull(getClass().getResourceAsStream("keys-1.json"))) {
             assertThat(KeyBundle.decrypt(fixture.readAllBytes(), "keys-1.json", ENCRYPTION))
                     .isEqualTo(bundle("keys/lab_ed25519", "a key\n"));

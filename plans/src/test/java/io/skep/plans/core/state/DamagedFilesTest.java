@@ -29,8 +29,9 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Files that were changed by chance. Each gives what it gave before or is refused with a message; where the checksum was made to fit
- * afterwards it may give anything that can be written down again, or is refused. The limit of time is there so that a hang fails.
+ * Fuzzes stored files. A damaged file must either parse to its original content or be rejected with a message. If its
+ * checksum was forged to match, it may parse to anything that can be serialized again, or be rejected. The timeout
+ * turns a hang into a failure.
  */
 @Tag("soak")
 @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = ThreadMode.SEPARATE_THREAD)
@@ -54,7 +55,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    void a_damaged_snapshot_is_refused_or_the_same() {
+    void a_damaged_snapshot_is_rejected_or_unchanged() {
         for (String version : List.of("version1/state.json", "version2/state/state-1.json")) {
             byte[] whole = fixture(version);
             String before = form.text(texts.snapshot(whole, "it"));
@@ -63,7 +64,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    void a_damaged_journal_is_refused_or_a_beginning_of_it() {
+    void a_damaged_journal_is_rejected_or_a_prefix_of_the_original() {
         for (String version : List.of("version1/journal.jsonl", "version2/state/journal-2.jsonl")) {
             byte[] whole = fixture(version);
             List<JournalCodec.Line> before = texts.journal("").read(whole, "it").lines();
@@ -75,7 +76,7 @@ class DamagedFilesTest {
                     if (!before.subList(0, after.lines().size()).equals(after.lines())
                             || (cut && !after.torn() && !everyLineCounts(damaged, after))) {
                         fail(
-                                "another journal, seed %d, try %d of %s:%n%s",
+                                "journal changed silently, seed %d, try %d of %s:%n%s",
                                 Soak.seed(), tried, version, shown(damaged));
                     }
                 } catch (UserError refused) {
@@ -87,17 +88,20 @@ class DamagedFilesTest {
                 }
             }
         }
-        Soak.report(SMALL_FILES + " damaged journals, 0 crashes, 0 other journals");
+        Soak.report(SMALL_FILES + " damaged journals, 0 crashes, 0 silent changes");
     }
 
-    /** A journal cut off between two lines cannot be told from one that was never longer. */
+    /**
+     * Returns whether every line was parsed. A journal that is truncated between two lines is indistinguishable from a
+     * shorter one.
+     */
     private static boolean everyLineCounts(byte[] bytes, JournalCodec.Content content) {
         return new String(bytes, StandardCharsets.UTF_8).split("\n").length
                 <= Math.max(1, content.lines().size());
     }
 
     @Test
-    void a_damaged_plan_is_refused_or_the_same() throws Exception {
+    void a_damaged_plan_is_rejected_or_unchanged() throws Exception {
         Path file = folder.resolve("it");
         for (String version : List.of("version1/saved.plan", "version2/saved.plan")) {
             byte[] whole = fixture(version);
@@ -128,7 +132,7 @@ class DamagedFilesTest {
             try {
                 String after = reader.read(damaged);
                 if (!forged && !after.equals(before)) {
-                    fail("silently another, seed %d, try %d of %s:%n%s", Soak.seed(), tried, version, shown(damaged));
+                    fail("content changed silently, seed %d, try %d of %s:%n%s", Soak.seed(), tried, version, shown(damaged));
                 }
             } catch (UserError refused) {
                 assertThat(refused.getMessage()).contains("it");
@@ -136,7 +140,7 @@ class DamagedFilesTest {
                 fail("crash, seed %d, try %d of %s:%n%s".formatted(Soak.seed(), tried, version, shown(damaged)), crash);
             }
         }
-        Soak.report(tries + " damaged files like " + version + ", 0 crashes, 0 silently others");
+        Soak.report(tries + " damaged files like " + version + ", 0 crashes, 0 silent changes");
     }
 
     private static String shown(byte[] bytes) {
@@ -144,7 +148,7 @@ class DamagedFilesTest {
         return text.substring(0, Math.min(text.length(), 4_000));
     }
 
-    /** Changed in the content of format 2, with a checksum that fits. */
+    /** Damages the content and adds a matching format 2 checksum. */
     private byte[] forged(byte[] whole) {
         String text = new String(damaged(whole, false), StandardCharsets.UTF_8);
         try {
@@ -178,7 +182,10 @@ class DamagedFilesTest {
         return bytes;
     }
 
-    /** Format 1 of the journal could not tell whole lines that were doubled or moved; format 2 can. */
+    /**
+     * Returns the possible mutations. Journal format 1 cannot detect duplicated or moved lines, so those can be
+     * excluded.
+     */
     private List<UnaryOperator<byte[]>> ways(boolean inLines) {
         UnaryOperator<byte[]> nothingMore = bytes -> bytes;
         return List.of(

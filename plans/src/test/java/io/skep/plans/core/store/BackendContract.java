@@ -12,11 +12,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** What every place where a state can be kept promises. A test of a shelf extends this. */
+/** The tests that every {@link Backend} must pass. The test of an implementation extends this class. */
 public abstract class BackendContract {
     private static final int RIVALS = 8;
 
-    /** A shelf on which nothing is; each call gives another view of the same place, as another process would have. */
+    /**
+     * Returns a backend that is empty at the start of each test. Each call returns a new client of the same storage, as
+     * another process would have.
+     */
     protected abstract Backend shelf();
 
     private static byte[] text(String text) {
@@ -28,7 +31,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void nothing_is_there_before_something_is_kept() {
+    void a_new_backend_is_empty() {
         assertThat(shelf().names()).isEmpty();
         assertThat(shelf().has("state-0.json")).isFalse();
         assertThat(shelf().read("state-0.json")).isEmpty();
@@ -36,7 +39,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void what_is_kept_is_found_by_everybody_and_never_kept_over() {
+    void a_created_object_is_visible_to_all_clients_and_cannot_be_created_again() {
         assertThat(shelf().keep("state-0.json", text("one"))).isTrue();
         assertThat(shelf().keep("state-0.json", text("two"))).isFalse();
         assertThat(shelf().claim("state-0.json", text("three"))).isFalse();
@@ -48,7 +51,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void what_is_put_replaces_and_what_is_removed_is_gone() {
+    void put_replaces_and_remove_deletes() {
         shelf().put("beat-1", text("one"));
         shelf().put("beat-1", text("two"));
         assertThat(read("beat-1")).contains("two");
@@ -62,7 +65,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void what_was_appended_is_there_at_once() {
+    void appended_content_is_visible_immediately() {
         try (Backend.Appender appender = shelf().begin("journal-1.jsonl").orElseThrow()) {
             assertThat(read("journal-1.jsonl")).contains("");
             appender.append(text("a\n"));
@@ -76,7 +79,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void an_interrupted_thread_reads_and_writes_all_the_same() {
+    void an_interrupted_thread_can_read_and_write() {
         Thread.currentThread().interrupt();
         try (Backend.Appender appender = shelf().begin("journal-1.jsonl").orElseThrow()) {
             appender.append(text("a\n"));
@@ -90,7 +93,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void of_many_who_claim_one_name_one_can() throws Exception {
+    void only_one_concurrent_create_succeeds() throws Exception {
         for (int round = 0; round < 20; round++) {
             String name = "lock-" + round + ".json";
             assertThat(winners(rival -> shelf().claim(name, text("claimed by " + rival))))
@@ -103,7 +106,7 @@ public abstract class BackendContract {
     }
 
     @Test
-    void a_gate_lets_one_through_until_that_one_is_out_where_there_are_gates() {
+    void a_process_lock_can_be_acquired_again_after_release() {
         Optional<Backend.Gate> first = shelf().pass("gate-0");
         assertThat(first).isPresent();
         first.get().close();

@@ -73,7 +73,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void there_is_nothing_before_the_beginning() {
+    void is_empty_until_a_state_is_created() {
         assertThat(store.load()).isEmpty();
         begun();
         assertThat(now().serial()).isZero();
@@ -81,7 +81,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void what_was_journaled_counts_without_a_snapshot() {
+    void replays_a_journal_that_has_no_snapshot() {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
 
@@ -92,7 +92,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_journal_torn_at_any_byte_gives_the_entries_that_are_whole() throws Exception {
+    void a_journal_truncated_at_any_byte_yields_its_complete_entries() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         List<State> after = new ArrayList<>();
         List<Integer> ends = new ArrayList<>();
@@ -101,7 +101,7 @@ class BackendStateStoreTest {
         after.add(now());
         for (JournalEntry entry : RUN) {
             journal.append(List.of(entry));
-            ends.add((int) Files.size(file) - 1); // its line end is of no matter
+            ends.add((int) Files.size(file) - 1); // the newline is optional
             after.add(now());
         }
         byte[] whole = Files.readAllBytes(file);
@@ -112,14 +112,14 @@ class BackendStateStoreTest {
             State expected = complete == 0
                     ? new State("lineage", 0, "shop", new TreeMap<>(), new TreeMap<>())
                     : after.get((int) complete - 1);
-            assertThat(now()).as("torn at byte %d", length).isEqualTo(expected);
+            assertThat(now()).as("truncated at byte %d", length).isEqualTo(expected);
             boolean complete_lines = length == 0 || ends.contains(length) || ends.contains(length - 1);
-            assertThat(store.remarks()).as("torn at byte %d", length).hasSize(complete_lines ? 0 : 1);
+            assertThat(store.remarks()).as("truncated at byte %d", length).hasSize(complete_lines ? 0 : 1);
         }
     }
 
     @Test
-    void a_torn_line_is_gone_once_the_next_apply_begins() throws Exception {
+    void the_next_apply_discards_a_truncated_line() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
         Path file = kept("journal-1.jsonl");
@@ -130,7 +130,7 @@ class BackendStateStoreTest {
                 .singleElement()
                 .asString()
                 .contains("journal-1.jsonl")
-                .contains("cut short");
+                .contains("truncated");
 
         Journal next = store.open(before, "shop", "plan");
 
@@ -141,7 +141,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void any_changed_byte_of_a_journal_is_an_error_that_names_it_and_what_to_type() throws Exception {
+    void any_modified_journal_byte_is_an_error_that_suggests_recover() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
         State before = now();
@@ -163,14 +163,14 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_journal_whose_first_line_is_torn_at_any_byte_is_begun_again() throws Exception {
+    void recreates_a_journal_whose_first_line_is_truncated() throws Exception {
         store.open(begun(), "shop", "plan");
         byte[] whole = Files.readAllBytes(kept("journal-1.jsonl"));
         for (int length = 0; length < whole.length - 1; length++) {
             Files.write(kept("journal-1.jsonl"), Arrays.copyOf(whole, length));
             try (StateLock _ = store.lock("apply", Duration.ZERO)) {
                 assertThat(store.open(now(), "shop", "plan").serial())
-                        .as("torn at byte %d", length)
+                        .as("truncated at byte %d", length)
                         .isEqualTo(1);
             }
             assertThat(now().serial()).isEqualTo(1);
@@ -178,7 +178,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_line_doubled_left_out_or_moved_is_an_error() throws Exception {
+    void a_duplicated_omitted_or_moved_line_is_an_error() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
         Path file = kept("journal-1.jsonl");
@@ -198,7 +198,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void the_end_of_a_file_that_a_power_cut_left_empty_is_a_torn_line() throws Exception {
+    void a_zero_filled_tail_after_a_power_failure_is_a_truncated_line() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
         State before = now();
@@ -213,14 +213,14 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_snapshot_torn_at_any_byte_is_an_error_and_never_an_empty_state() throws Exception {
+    void a_truncated_snapshot_is_an_error_rather_than_an_empty_state() throws Exception {
         begun();
         Path file = kept("state-0.json");
         byte[] whole = Files.readAllBytes(file);
         for (int length = 0; length < whole.length - 1; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
             assertThatThrownBy(() -> store.load())
-                    .as("torn at byte %d", length)
+                    .as("truncated at byte %d", length)
                     .isInstanceOf(UserError.class)
                     .hasMessageContaining("state-0.json")
                     .hasMessageContaining("skep recover");
@@ -228,7 +228,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_snapshot_that_somebody_edited_is_refused() throws Exception {
+    void rejects_an_edited_snapshot() throws Exception {
         begun();
         Path file = kept("state-0.json");
         Files.writeString(file, Files.readString(file).replace("shop", "ship"));
@@ -237,7 +237,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_state_of_a_newer_skep_is_refused() throws Exception {
+    void rejects_a_state_in_a_newer_format() throws Exception {
         begun();
         Path file = kept("state-0.json");
         Files.writeString(file, Files.readString(file).replace("\"format_version\" : 2", "\"format_version\" : 3"));
@@ -246,7 +246,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_missing_snapshot_beside_a_trace_of_one_is_an_error() throws Exception {
+    void a_journal_without_any_snapshot_is_an_error() throws Exception {
         store.open(begun(), "shop", "plan");
         Files.delete(kept("state-0.json"));
 
@@ -255,15 +255,15 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_folder_that_was_emptied_is_an_error_and_never_an_empty_state() throws Exception {
+    void an_emptied_directory_is_an_error_rather_than_an_empty_state() throws Exception {
         begun();
         Files.delete(kept("state-0.json"));
 
-        assertThatThrownBy(() -> store.load()).isInstanceOf(UserError.class).hasMessageContaining("is gone");
+        assertThatThrownBy(() -> store.load()).isInstanceOf(UserError.class).hasMessageContaining("are missing");
     }
 
     @Test
-    void a_snapshot_that_is_lost_is_made_good_by_the_journal() throws Exception {
+    void rebuilds_a_lost_snapshot_from_the_journal() throws Exception {
         Journal journal = store.open(begun(), "shop", "plan");
         RUN.forEach(entry -> journal.append(List.of(entry)));
         State after = now();
@@ -289,18 +289,18 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_journal_of_another_state_is_refused() throws Exception {
+    void rejects_a_journal_of_another_state() throws Exception {
         Path other = Files.createDirectories(folder.resolve("other"));
         LocalStateStore elsewhere = new LocalStateStore(other, new ResourceTypes(List.of()), new FakePace());
         elsewhere.open(elsewhere.begin("shop", "another lineage"), "shop", "plan");
         begun();
         Files.copy(other.resolve("state/journal-1.jsonl"), kept("journal-1.jsonl"));
 
-        assertThatThrownBy(() -> store.load()).isInstanceOf(UserError.class).hasMessageContaining("another state");
+        assertThatThrownBy(() -> store.load()).isInstanceOf(UserError.class).hasMessageContaining("a different state");
     }
 
     @Test
-    void a_snapshot_under_another_name_is_refused() throws Exception {
+    void rejects_a_renamed_snapshot() throws Exception {
         begun();
         Files.move(kept("state-0.json"), kept("state-7.json"));
 
@@ -308,7 +308,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void ten_generations_are_kept_and_files_are_for_their_owner_only() throws Exception {
+    void retains_ten_generations_in_owner_only_files() throws Exception {
         begun();
         for (int serial = 1; serial <= 15; serial++) {
             store.open(now(), "shop", "plan").close(withSerial(serial));
@@ -342,7 +342,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void a_process_that_was_overtaken_cannot_write() {
+    void a_process_cannot_write_after_another_changed_the_state() {
         State old = begun();
         Journal mine = store.open(old, "shop", "plan");
         LocalStateStore other = new LocalStateStore(folder, new ResourceTypes(List.of()), new FakePace());
@@ -368,7 +368,7 @@ class BackendStateStoreTest {
     }
 
     @Test
-    void an_interrupt_while_the_journal_is_written_does_not_end_it() {
+    void an_interrupt_does_not_close_the_journal() {
         Journal journal = store.open(begun(), "shop", "plan");
         Thread.currentThread().interrupt();
         try {

@@ -36,7 +36,7 @@ class PassphraseFileTest {
     }
 
     @Test
-    void a_state_that_was_encrypted_with_the_mark_still_opens() throws IOException {
+    void still_decrypts_a_state_that_was_encrypted_with_the_byte_order_mark() throws IOException {
         Files.writeString(directory.resolve("pass"), "\uFEFF" + PASSPHRASE + "\n");
 
         byte[] encrypted = encryption("SKEP_STATE_PASSPHRASE", "\uFEFF" + PASSPHRASE).sealed(CONTEXT, DOCUMENT);
