@@ -4,18 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * What a cloud image is told at its first start by cloud-init's user data: its name, its SSH host key, so that it is known before the
- * first contact, and a user who may log in with a key and use sudo. Drivers hand the text to their cloud; it holds the private half of the
- * host key, so it goes nowhere else.
+ * The cloud-init user data for the first boot of a cloud image. It sets the host name, installs an SSH host key so that
+ * skep knows the key before the first connection, and adds a user who can log in with a key and use sudo. The text
+ * contains the private host key, so a driver must pass it to its cloud and nowhere else.
  *
  * @param hostname the host's name
- * @param user who may log in; made where the image has no such user
- * @param hostKey the host's own key pair
- * @param loginLine the public key that may log in, as one line
+ * @param user the login user, which is created if the image does not have it
+ * @param hostKey the host's SSH key pair
+ * @param loginLine the authorized public key, as one line
  */
 public record CloudInit(String hostname, String user, SshKey hostKey, String loginLine) {
 
-    /** The text, a cloud-config. */
+    /** Returns the user data as a cloud-config document. */
     public String userData() {
         String privateKey = new String(hostKey.privateFile(), StandardCharsets.US_ASCII)
                 .indent(4)
@@ -39,7 +39,10 @@ public record CloudInit(String hostname, String user, SshKey hostKey, String log
                 """.formatted(hostname, privateKey, hostKey.publicLine(), user, loginLine);
     }
 
-    /** The text together with what is wanted besides: each a cloud-config or a script, told apart by its first line. */
+    /**
+     * Returns a MIME multipart document of the user data and the given extra parts. Each part is a cloud-config or a
+     * script, as its first line indicates.
+     */
     public String userData(String... besides) {
         String boundary = "skep-" + UUID.randomUUID();
         StringBuilder text = new StringBuilder(

@@ -8,114 +8,136 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes, finds and destroys hosts of one kind. One folder under this package and one line in {@link io.skep.drivers.registry.Drivers}.
- * Implementations are used by several threads at once and hold nothing that a later run would need: what a driver must
- * know again, it marks on what it makes.
+ * Creates, finds and destroys hosts of one kind. A built-in driver is a subpackage of this package and one entry in
+ * {@link io.skep.drivers.registry.Drivers}. Implementations must be thread-safe and must keep nothing in memory that a
+ * later run needs: a driver stores such information as tags on what it creates.
  *
  * <p>Every driver passes the same contract test:
  *
  * <ul>
- *   <li>find works by tag alone, after the record of the host was lost;
- *   <li>create is safe to run twice: it finds first, and completes a host that an interrupted run left half made;
- *   <li>to destroy what is gone is success;
- *   <li>something else that bears the host's name, also of a topology of the same name with another lineage, is refused
- *       with {@link ForeignHost} by find and create, and no method ever touches it.
+ * <li>{@code find} works from the tag alone, even if the host is missing from the state;
+ * <li>{@code create} is idempotent: it searches for the host first, and completes one that an interrupted run left
+ *   incomplete;
+ * <li>destroying a host that no longer exists succeeds;
+ * <li>if something else has the host's name, including a host of a topology with the same name but another lineage,
+ *   {@code find} and {@code create} throw {@link ForeignHost}, and no method modifies it.
  * </ul>
  *
- * <p>Every method fails with {@link RemoteException} when what the driver works on (an engine, a cloud) cannot be
- * reached, and never answers "not there" to a read that failed.
+ * <p>Every method throws {@link RemoteException} if the underlying system (an engine, a cloud) is unreachable. A failed
+ * read is never reported as an absent host.
  */
 public interface Driver {
 
-    /** The word in {@code driver "lab" {}}. */
+    /** Returns the label of the driver's block, such as {@code lab} in {@code driver "lab" {}}. */
     String name();
 
-    /** The settings that may be written in the driver's block; those that replace are about another machine. */
+    /**
+     * Returns the schema of the driver's block. Settings that force replacement are those that define the machine
+     * itself.
+     */
     Schema settings();
 
-    /** Looks for a host and changes nothing, so it may be called while planning; empty where there certainly is none. */
+    /**
+     * Finds a host. Returns empty only if the host certainly does not exist. Read-only, so it can be called during
+     * planning.
+     */
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException;
 
     /**
-     * What is left of a host that {@link #find} does not find: made for it before a run was killed, or left where somebody else removed the
-     * host, also where it was shared and nobody else is there to look after it. Named for people, {@code "its network"}; create takes it up and
-     * destroy removes it. Changes nothing.
+     * Describes the leftovers of a host that {@link #find} does not find, in a phrase for users such as {@code "its
+     * network"}. Leftovers are resources that were created for the host before a run was killed, or that stayed when
+     * the host was removed outside skep. They include shared resources that no other host uses. {@code create} reuses
+     * them and {@code destroy} removes them. Read-only.
      */
     default Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
         return Optional.empty();
     }
 
     /**
-     * Every host that bears the marks of a topology of the site's name, of any lineage, so that a lost record can be made good; changes
-     * nothing, and the site has no settings. None where the driver cannot list what it made. Where one of several places (regions, clouds)
-     * cannot be asked, the site is told why, and what the others tell is given.
+     * Lists every host tagged with the site's topology name, of any lineage, so that a lost state can be rebuilt.
+     * Read-only; the site has no settings. Returns an empty list if the driver cannot list its hosts. If one of several
+     * locations (regions, clouds) cannot be queried, the driver reports the reason through {@link Site#say} and returns
+     * the hosts of the other locations.
      */
     default List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         return List.of();
     }
 
     /**
-     * What must be installed or started on the machine that runs skep before {@link #create} can work with these settings. Changes nothing: skep
-     * asks the user first. No other method of a driver may install anything on that machine.
+     * Returns what must be installed or started on the machine that runs skep before {@link #create} can work with
+     * these settings. Read-only: skep asks the user first. No other method of a driver may install anything on that
+     * machine.
      */
     default List<LocalSetup> localSetup(Entries settings) throws InterruptedException {
         return List.of();
     }
 
-    /** Makes the host, or completes it, and returns it as {@link #find} would see it: ready. */
+    /** Creates or completes the host. Returns it in the ready state, as {@link #find} would. */
     Found create(Site site, HostTag tag) throws RemoteException, InterruptedException;
 
-    /** Removes the host and all that was made for it, and what hosts of the topology shared when it was the last. */
+    /**
+     * Removes the host and everything created for it. For a topology's last host, also removes the shared resources.
+     */
     void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException;
 
     /**
-     * Looks for a host that is there already and is to be looked after from now on; changes nothing. Fails with {@link ForeignHost} where
-     * it may not be.
+     * Finds an existing host in order to import it. Read-only. Throws {@link ForeignHost} if the host cannot be
+     * imported.
      *
-     * @param id what the user calls it
+     * @param id the identifier that the user gave for the host
      */
     default Optional<Found> adopt(Site site, HostTag tag, String id) throws RemoteException, InterruptedException {
-        throw new ForeignHost("hosts of the driver " + name() + " bear marks from when they are made, and this one does"
-                + " not bear ours");
+        throw new ForeignHost("the " + name() + " driver tags its hosts when it creates them, and this host does not have" + " the tags of this topology");
     }
 
-    /** Why a host cannot go on under another address, as a sentence; empty where it can. */
+    /** Returns the reason why a host cannot move to another resource address, or empty if it can. */
     default Optional<String> bound() {
-        return Optional.of("the driver " + name() + " finds its host by that address");
+        return Optional.of("the " + name() + " driver identifies the host by its resource address");
     }
 
-    /** How many of its hosts are made at once at most, however large {@code -parallelism} is. */
+    /**
+     * Returns the maximum number of hosts that this driver creates concurrently, regardless of {@code -parallelism}.
+     */
     default int atOnce() {
         return Integer.MAX_VALUE;
     }
 
-    /** Whether hosts are there before skep and stay after it; only the words shown to people depend on it. */
+    /**
+     * Returns whether the driver adopts existing machines, which outlive their use by skep. This affects only the
+     * wording of messages.
+     */
     default boolean adopts() {
         return false;
     }
 
-    /** The settings for which {@link #create} starts a host again that runs, by their names: what is on it is seen to before. */
+    /**
+     * Returns the names of the settings whose change makes {@link #create} reboot a running host. skep uses them to
+     * prepare what runs on the host for the reboot.
+     */
     default List<String> restartedBy() {
         return List.of();
     }
 
     /**
-     * The settings with what they leave to other files filled in, as a plan is to show and keep them; called while a topology is read. A
-     * {@link io.skep.plans.failure.UserError} says what is wrong with such a file.
+     * Returns the settings with the values that come from other files filled in, as the plan shows and stores them.
+     * Called while the topology is loaded. Throws {@link io.skep.plans.failure.UserError} if such a file is invalid.
      */
     default Entries completed(Entries settings, Beside beside) {
         return settings;
     }
 
     /**
-     * The values that this driver uses for optional settings that are left out, as far as they are known without a request. Price
-     * lists match against them. Defaults of the schema, and false for a boolean, need not be listed.
+     * Returns the values that this driver uses for omitted optional settings, as far as they are known without a
+     * request. Price lists match against them. Schema defaults, and false for a boolean, need not be listed.
      */
     default Entries defaults(Entries settings) {
         return Entries.NONE;
     }
 
-    /** What is wrong with settings that fit the schema, as whole sentences; values that are not known yet are absent. */
+    /**
+     * Validates settings that already match the schema, and returns each problem as a full sentence. Values that are
+     * not known yet are absent from the settings.
+     */
     default List<String> problems(Entries settings) {
         return List.of();
     }

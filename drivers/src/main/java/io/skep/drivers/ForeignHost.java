@@ -2,19 +2,22 @@ package io.skep.drivers;
 
 import io.skep.plans.failure.UserError;
 
-/** Something that skep did not make, or made for another state, bears the host's name. It was not touched. */
+/**
+ * Thrown when a host's name is taken by something that skep did not create, or created for another state. The driver
+ * has not modified it.
+ */
 public final class ForeignHost extends UserError {
     private static final long serialVersionUID = 1L;
 
     private final String why;
 
-    /** Says what bears the name, whose it seems to be, and what to type next. */
+    /** Creates the exception. The message should say what has the name, who appears to own it, and what to run next. */
     public ForeignHost(String why) {
         super(why);
         this.why = why;
     }
 
-    /** The message. */
+    /** Returns the message. */
     public String why() {
         return why;
     }

@@ -5,13 +5,15 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 
 /**
- * A host as a driver sees it.
+ * A host as observed by its driver.
  *
- * @param id the driver's own name for it
- * @param ready whether it runs, is complete, and its endpoint can be used from here; create makes it so
- * @param endpoint how it is reached; empty while it does not run
- * @param privateAddress its address among the hosts of the topology, where that differs from the endpoint's
- * @param settings what it was made with, as far as that can be seen; named as in the driver's schema
+ * @param id the driver's identifier for the host
+ * @param ready whether the host is running, is fully created, and has an endpoint that this machine can use; always
+ *     true after {@link Driver#create}
+ * @param endpoint how to connect to the host; empty while it is not running
+ * @param privateAddress the address at which other hosts of the topology reach it, if that differs from the endpoint's
+ * @param settings the settings that the host was created with, as far as they can be observed, named as in the driver's
+ *     schema
  */
 public record Found(
         String id, boolean ready, Optional<Endpoint> endpoint, Optional<String> privateAddress, Entries settings) {}

@@ -10,20 +10,27 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Work on this machine that only one thread of one process may do at a time; the lock is a file that nobody else opens. */
+/**
+ * A reentrant mutex across all threads and processes on this machine. It is backed by a lock file, which no other code
+ * may open.
+ */
 public final class LocalMutex {
 
-    /** What is done while nobody else does it. */
+    /** An action that runs while the lock is held. */
     public interface Work<T> {
         T run() throws RemoteException, IOException, InterruptedException;
     }
 
-    // A file lock belongs to the whole process, and ends with the first of its channels that is closed.
+    // A file lock belongs to the whole process, and closing any channel to the file releases it. Threads therefore take
+    // an in-process lock first.
     private static final Map<Path, ReentrantLock> HERE = new ConcurrentHashMap<>();
 
     private LocalMutex() {}
 
-    /** Waits for its turn, works, and lets the next one in; a thread that has its turn already just works. */
+    /**
+     * Runs the action while holding the lock, waiting for the lock if necessary. A thread that already holds it does
+     * not wait.
+     */
     public static <T> T in(Path file, Work<T> work) throws RemoteException, IOException, InterruptedException {
         ReentrantLock lock = HERE.computeIfAbsent(file.toAbsolutePath().normalize(), _ -> new ReentrantLock(true));
         lock.lockInterruptibly();

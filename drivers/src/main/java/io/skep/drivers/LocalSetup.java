@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 public interface LocalSetup {
 
-    /** What the user is asked to approve, such as {@code Start Docker Engine}. */
+    /** Returns the text that the user is asked to approve, such as {@code Start Docker Engine}. */
     String description();
 
     /** Installs or starts the software, or fails with a {@link io.skep.plans.failure.UserError} that says why it could not. */

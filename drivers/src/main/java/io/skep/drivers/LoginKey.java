@@ -13,29 +13,32 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The key pair with which skep logs in to every host that a driver makes for a topology; made at first use. Safe for several threads. */
+/**
+ * The SSH key pair with which skep logs in to every host that one driver creates for a topology. It is generated on
+ * first use. Thread-safe.
+ */
 public final class LoginKey {
 
-    /** For all drivers, as their pairs share a folder. */
+    /** Shared by all drivers, because their key pairs are in the same directory. */
     private static final Object ONE_AT_A_TIME = new Object();
 
     private final Path dataDirectory;
     private final Path folder;
     private final String driver;
 
-    /** The key pair that a driver has for the topology of a site. */
+    /** Refers to the given driver's key pair for the site's topology. */
     public LoginKey(Site site, String driver) {
         this.dataDirectory = site.ownFolder();
         this.folder = dataDirectory.resolve(GeneratedKeys.SSH);
         this.driver = driver;
     }
 
-    /** The private key file. */
+    /** Returns the path of the private key file. */
     public Path file() {
         return folder.resolve(driver + "_ed25519");
     }
 
-    /** Whether the pair is there. */
+    /** Returns whether the key pair exists. */
     public boolean exists() {
         return Files.exists(file());
     }
@@ -54,11 +57,14 @@ public final class LoginKey {
             return line;
         } catch (IOException failed) {
             throw new UncheckedIOException(
-                    "cannot keep the key pair of the driver " + driver + " in " + folder, failed);
+                    "cannot store the SSH key pair of the " + driver + " driver in " + folder, failed);
         }
     }
 
-    /** The private key decides: its .pub file may be missing, or left over from another key. */
+    /**
+     * Returns the public key. The private key is authoritative, because the .pub file may be missing or left over from
+     * another key.
+     */
     private String publicLine() throws IOException {
         Optional<String> derived = SshKey.publicKeyOf(file());
         String written =
@@ -74,7 +80,7 @@ public final class LoginKey {
     private void make() throws IOException {
         Files.createDirectories(folder);
         SshKey key = SshKey.make("skep-" + driver);
-        // The private file comes last: where it is, the pair is whole.
+        // Write the private key last, so that its presence means that the pair is complete.
         write(publicFile(), (key.publicLine() + "\n").getBytes(StandardCharsets.US_ASCII));
         write(file(), key.privateFile());
     }
@@ -95,7 +101,7 @@ public final class LoginKey {
         Files.createFile(file);
     }
 
-    /** Removes the pair, and its folder when nothing else is in it. */
+    /** Deletes the key pair, and its directory if that is then empty. */
     public void remove() {
         try {
             synchronized (ONE_AT_A_TIME) {
@@ -107,7 +113,7 @@ public final class LoginKey {
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(
-                    "cannot remove the key pair of the driver " + driver + " from " + folder, failed);
+                    "cannot delete the SSH key pair of the " + driver + " driver from " + folder, failed);
         }
     }
 

@@ -5,28 +5,31 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Set;
 
 /**
- * What a {@link Driver} may be besides: one that turns its hosts off, which keep their disks, and on again. It is asked for hosts only that it
- * finds.
+ * An optional capability of a {@link Driver}: powering hosts off and on while keeping their disks. It is called only
+ * for hosts that the driver finds.
  */
 public interface PowerControl {
 
-    /** What is wanted of a host. */
+    /** The desired power state of a host. */
     enum Power {
-        /** It was shut down in order, and finding it gives one that is not ready. */
+        /** Shut down gracefully. The driver finds the host, but it is not ready. */
         OFF,
-        /** Its power was cut, whatever it was doing: for one that no longer answers. */
+        /** Powered off immediately, for a host that no longer responds. */
         KILLED,
-        /** What it had in memory is on a disk, and it goes on from there when it is turned on. */
+        /** Suspended to disk. The host resumes from its saved memory when it is powered on. */
         SAVED,
-        /** It runs, and finding it gives one that is ready, maybe at another address. */
+        /** Running and ready, possibly at a new address. */
         ON
     }
 
-    /** What it can do with a host of these settings; {@link #power} is asked for nothing else. */
+    /** Returns the power states supported for a host with these settings. {@link #power} is called only with these. */
     default Set<Power> powers(Entries settings) {
         return Set.of(Power.OFF, Power.ON);
     }
 
-    /** Shuts a host down or starts it, and returns when it is as wanted; nothing is done where it is so already. */
+    /**
+     * Puts a host into the desired power state and waits until it gets there. Does nothing if it is already in that
+     * state.
+     */
     void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException;
 }

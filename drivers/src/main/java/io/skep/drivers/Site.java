@@ -11,37 +11,42 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Where a driver works, and for whom.
+ * The context of a driver call: the topology, its directories and the host's settings.
  *
- * @param owner name and lineage of the topology
- * @param folder of the topology; relative paths in settings start here
- * @param ownFolder skep's own files for this topology: keys
- * @param settings of the host: recorded or else wanted while looking; wanted, with secrets resolved, while creating what is not only adopted
- * @param lines told of what happens, for people; never a secret
+ * @param owner the topology's name and lineage
+ * @param folder the topology's directory, against which relative paths in settings are resolved
+ * @param ownFolder skep's data directory for this topology, which holds keys
+ * @param settings the host's settings. During a refresh they come from the state, or from the configuration if the host
+ *     is not in the state. During creation they come from the configuration, with secrets resolved unless the host is
+ *     only adopted.
+ * @param lines receives progress messages for the user, which must not contain secrets
  */
 public record Site(Ownership owner, Path folder, Path ownFolder, Entries settings, Consumer<String> lines) {
 
-    /** A site for looking: nothing is told. */
+    /** Returns a site for read-only calls. Progress messages are discarded. */
     public static Site of(ReadContext window, Entries settings) {
         return new Site(window.ownership(), window.folder(), window.ownFolder(), settings, line -> {});
     }
 
-    /** A site for acting. */
+    /** Returns a site for applying changes, with secrets resolved. */
     public static Site of(ApplyContext world, Entries settings) {
         return new Site(world.ownership(), world.folder(), world.ownFolder(), world.resolve(settings), world::say);
     }
 
-    /** A site for adopting what is there: secrets are of no use for that and stay secrets. */
+    /** Returns a site for adopting an existing machine. Adoption needs no secrets, so they stay unresolved. */
     public static Site adopting(ApplyContext world, Entries settings) {
         return new Site(world.ownership(), world.folder(), world.ownFolder(), world.known(settings), world::say);
     }
 
-    /** Tells the user a line of what happens. */
+    /** Shows a progress message to the user. */
     public void say(String line) {
         lines.accept(line);
     }
 
-    /** A path as people write it: {@code ~/} is the home folder, a relative one starts at the topology's folder. */
+    /**
+     * Resolves a path from the configuration. {@code ~/} is the home directory, and a relative path starts at the
+     * topology's directory.
+     */
     public Path path(String written) {
         return new LocalPaths(folder).resolve(written);
     }

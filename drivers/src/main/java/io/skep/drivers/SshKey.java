@@ -19,8 +19,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * An ed25519 key pair in OpenSSH's formats: the private key file as PROTOCOL.key of OpenSSH describes it, without a
- * passphrase, and the public line of RFC 8709.
+ * An Ed25519 key pair in OpenSSH's formats. The private key file follows OpenSSH's PROTOCOL.key and has no passphrase.
+ * The public key line follows RFC 8709.
  */
 public final class SshKey {
 
@@ -38,7 +38,7 @@ public final class SshKey {
         this.comment = comment;
     }
 
-    /** A new key pair. */
+    /** Generates a new key pair. */
     public static SshKey make(String comment) {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
@@ -47,7 +47,7 @@ public final class SshKey {
             // An X.509 encoding of an ed25519 key (RFC 8410) ends with the key's 32 bytes.
             return new SshKey(seed, Arrays.copyOfRange(encoded, encoded.length - RAW, encoded.length), comment);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no Ed25519", missing);
+            throw new IllegalStateException("this Java runtime does not support Ed25519", missing);
         }
     }
 
@@ -83,12 +83,12 @@ public final class SshKey {
         return content;
     }
 
-    /** {@code ssh-ed25519 AAAA... comment}. */
+    /** Returns the public key as one line: {@code ssh-ed25519 AAAA... comment}. */
     public String publicLine() {
         return TYPE + " " + Base64.getEncoder().encodeToString(publicBlob()) + " " + comment;
     }
 
-    /** The private key file's content; never shown or logged. */
+    /** Returns the content of the private key file. It must never be shown or logged. */
     public byte[] privateFile() {
         byte[] check = new byte[4];
         new SecureRandom().nextBytes(check);

@@ -1,4 +1,4 @@
 package io.skep.drivers;
 
-/** A host found by nothing but the marks it bears. */
+/** A host that was found by its tags alone. */
 public record Tagged(HostTag tag, Found host) {}

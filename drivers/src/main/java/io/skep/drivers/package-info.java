@@ -1,4 +1,4 @@
-/** Where hosts come from: each driver makes, finds and destroys hosts of one kind, and yields an endpoint. */
+/** The driver API. A driver creates, finds and destroys hosts of one kind, and returns an SSH endpoint for each. */
 @NullMarked
 package io.skep.drivers;
 

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A plan that knows only what is wanted. */
+/** A plan context that has only the desired specs. */
 public record FakePlanned(SortedMap<Address, Entries> specs) implements PlanContext {
 
     public static FakePlanned nothing() {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A world without hosts to connect to, in which secrets resolve to their content. */
+/** An apply context with no hosts to connect to, in which secrets resolve to their content. */
 public final class FakeWorld implements ApplyContext {
 
     @Override
@@ -50,12 +50,12 @@ public final class FakeWorld implements ApplyContext {
 
     @Override
     public ReadOnlyConnection look(Address host) {
-        throw new AssertionError("no driver connects to a host");
+        throw new AssertionError("a driver must not connect to a host");
     }
 
     @Override
     public Connection connect(Address host) {
-        throw new AssertionError("no driver connects to a host");
+        throw new AssertionError("a driver must not connect to a host");
     }
 
     @Override

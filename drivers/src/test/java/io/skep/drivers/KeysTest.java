@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The keys that drivers give to hosts and to skep, and how a cloud image is told of them. */
+/** Tests the host keys and login keys that drivers generate, and the cloud-init user data that installs them. */
 class KeysTest {
 
     private static final Ownership OWNER = new Ownership("shop", "lineage");
@@ -26,7 +26,7 @@ class KeysTest {
     private Path folder;
 
     @Test
-    void a_key_pair_has_the_layout_of_openssh() {
+    void a_key_pair_uses_the_openssh_format() {
         SshKey key = SshKey.make("alpha");
         String[] line = key.publicLine().split(" ", -1);
         byte[] blob = Base64.getDecoder().decode(line[1]);
@@ -44,12 +44,12 @@ class KeysTest {
     }
 
     @Test
-    void no_two_key_pairs_are_alike() {
+    void generates_a_different_key_pair_each_time() {
         assertThat(SshKey.make("a").publicLine()).isNotEqualTo(SshKey.make("a").publicLine());
     }
 
     @Test
-    void the_login_key_is_made_once_and_readable_only_by_its_owner() throws Exception {
+    void the_login_key_is_generated_once_and_readable_only_by_its_owner() throws Exception {
         LoginKey key = new LoginKey(new Site(OWNER, folder, folder, Entries.NONE, line -> {}), "aws");
         assertThat(key.exists()).isFalse();
         String line = key.ensure();
@@ -62,7 +62,7 @@ class KeysTest {
     }
 
     @Test
-    void a_cloud_image_is_told_its_name_its_key_and_who_may_log_in() {
+    void user_data_sets_the_hostname_host_key_and_authorized_key() {
         SshKey hostKey = SshKey.make("alpha");
 
         String told = new CloudInit("alpha", "skep", hostKey, "ssh-ed25519 AAAA skep-aws").userData();
@@ -76,7 +76,7 @@ class KeysTest {
     }
 
     @Test
-    void what_the_user_adds_for_a_cloud_image_goes_beside_it() {
+    void extra_user_data_becomes_a_separate_mime_part() {
         CloudInit cloudInit = new CloudInit("alpha", "skep", SshKey.make("alpha"), "ssh-ed25519 AAAA skep-aws");
 
         String told = cloudInit.userData("#!/bin/sh\ntouch /done\n");
@@ -89,7 +89,7 @@ class KeysTest {
     }
 
     @Test
-    void last_hosts_that_go_at_once_all_take_the_login_key_along_while_another_driver_makes_its_own() throws Exception {
+    void concurrent_removals_of_a_login_key_succeed_while_another_driver_generates_its_key() throws Exception {
         Site site = new Site(OWNER, folder, folder, Entries.NONE, line -> {});
         LoginKey going = new LoginKey(site, "aws");
         LoginKey coming = new LoginKey(site, "google");

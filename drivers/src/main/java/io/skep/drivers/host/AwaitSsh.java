@@ -7,8 +7,9 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
 /**
- * Waits until a host that was started again takes connections. Nothing else in a plan may do so, as what stands on the host was not looked at
- * while it was down; the next plan should find it.
+ * Waits until a restarted host accepts SSH connections. The plan may have no other step that waits for this, because
+ * the resources on the host could not be refreshed while it was down. This step ensures that the next plan can reach
+ * the host.
  */
 public record AwaitSsh(Address address, String name) implements Step {
 

@@ -36,7 +36,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Makes a host, adopts it, or completes one that is half made or stopped. Finds it first, so it is safe to run twice. */
+/**
+ * Creates or adopts a host, or completes one that is incomplete or stopped. Idempotent, because the driver searches for
+ * the host first.
+ */
 public record CreateHost(Address address, String driver, String name, Entries settings) implements Step {
 
     @Override
@@ -58,7 +61,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
         return HostType.outputsOf(site, name, host);
     }
 
-    /** What the hosts that a plan creates need on this machine, in the order in which it must run. Changes nothing. */
+    /** Returns the local setup that the hosts created by a plan need, in the order in which it must run. Read-only. */
     public static List<LocalSetup> localSetupFor(Plan plan) throws InterruptedException {
         record Request(String driver, Entries settings) {}
         Set<Request> checked = new HashSet<>();

@@ -9,7 +9,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes a host and what its driver made for it; lets go of an adopted one. A host that is gone already is success. */
+/**
+ * Removes a host and everything that its driver created for it, or releases an adopted host. Succeeds if the host no
+ * longer exists.
+ */
 public record DestroyHost(Address address, String driver, String name, Entries settings) implements Step {
 
     @Override
@@ -19,12 +22,12 @@ public record DestroyHost(Address address, String driver, String name, Entries s
 
     @Override
     public String title() {
-        return (Drivers.named(driver).adopts() ? "Let go of" : "Destroy") + " host " + name + " (" + driver + ")";
+        return (Drivers.named(driver).adopts() ? "Release" : "Destroy") + " host " + name + " (" + driver + ")";
     }
 
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        // Unresolved: the variable behind a secret may be gone by now, and nothing that destroys needs it.
+        // Leave secrets unresolved: their variables may no longer exist, and destroying a host does not need them.
         Site site = new Site(world.ownership(), world.folder(), world.ownFolder(), settings, world::say);
         Drivers.named(driver).destroy(site, new HostTag(world.ownership(), address, name));
         return Entries.NONE;

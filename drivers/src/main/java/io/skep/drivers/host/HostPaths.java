@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The paths of local files in a host's record: its SSH key, certificate, agent socket and known hosts. They describe the machine that runs skep,
- * not the cluster, so they are stored in portable form and each user's configuration overrides them.
+ * Handles the local file paths in a host's state: its SSH key, certificate, agent socket and known hosts. They describe
+ * the machine that runs skep, not the cluster, so they are stored in portable form and each user's configuration
+ * overrides them.
  */
 public final class HostPaths {
     private static final String ACCESS = "access";
@@ -31,7 +32,10 @@ public final class HostPaths {
 
     private HostPaths() {}
 
-    /** Converts the absolute paths that a driver returned. A path that the settings name keeps its spelling, such as {@code ../keys/id}. */
+    /**
+     * Converts the absolute paths that a driver returned to portable form. A path that appears in the settings keeps
+     * its spelling, such as {@code ../keys/id}.
+     */
     static Entries portableOutputs(Entries outputs, Path directory, Entries settings) {
         LocalPaths paths = new LocalPaths(directory);
         Map<String, String> written = new HashMap<>();
@@ -71,7 +75,8 @@ public final class HostPaths {
         }
         TreeMap<Address, ResourceState> resources = new TreeMap<>(state.resources());
         for (ResourceState host : hosts) {
-            // A host that left the configuration follows the hosts that used the same file.
+            // A host that was removed from the configuration gets the same new paths as the hosts that used the same
+            // files.
             Entries own = Optional.ofNullable(access.get(host.address()))
                     .orElseGet(() -> mapSettings(accessOf(host.spec()), path -> replaced.getOrDefault(path, path)));
             resources.put(host.address(), with(host, own));
@@ -90,7 +95,10 @@ public final class HostPaths {
                 host.since());
     }
 
-    /** Only a path that both sides set is replaced. Adding or removing a setting changes how the host is reached, and the plan shows that. */
+    /**
+     * Overlays the configured paths on the stored ones. Only a path that both sides set is replaced. Adding or removing
+     * a setting changes how the host is reached, and the plan shows that.
+     */
     private static Entries overlaid(Entries recorded, Entries configured, Map<String, String> replaced) {
         Entries result = recorded;
         for (String name : LocalPaths.NAMES) {
@@ -119,7 +127,7 @@ public final class HostPaths {
         return via(host, jumps(before), jumps(after), inherited);
     }
 
-    /** Outputs nest the jump hosts from the last to the first. */
+    /** Updates the paths of the jump hosts, which the outputs nest from the last to the first. */
     private static Entries via(
             Entries outputs, List<Entries> before, List<Entries> after, Map<Value, Value> inherited) {
         if (!(outputs.get("via") instanceof Entries via) || before.isEmpty()) {
@@ -150,13 +158,16 @@ public final class HostPaths {
         return result;
     }
 
-    /** Whether a stored path is a setting as written, or as an earlier release resolved it on some machine. */
+    /**
+     * Returns whether a stored path is the configured path, either as written or as an earlier release resolved it on
+     * some machine.
+     */
     private static boolean isResolved(String stored, String written) {
         String tail = Path.of(written).normalize().toString().replaceFirst("^(~/)?(\\.\\./)*", "");
         return stored.equals(written) || Path.of(stored).endsWith(tail);
     }
 
-    /** Earlier releases stored the defaults as absolute paths too. */
+    /** Converts a default path to portable form. Earlier releases stored the defaults as absolute paths too. */
     private static String migrated(String name, String path, Entries settings) {
         if (!(settings.get(name) instanceof Value.Nothing) || !Path.of(path).isAbsolute()) {
             return path;
@@ -171,7 +182,10 @@ public final class HostPaths {
         return Values.entriesOf(spec, ACCESS);
     }
 
-    /** The generic driver repeats the jump block; the aws driver has one. Sensitive blocks are left alone. */
+    /**
+     * Returns the jump blocks. The generic driver repeats the block; the aws driver has one. Sensitive blocks are
+     * skipped.
+     */
     private static List<Entries> jumps(Entries settings) {
         Value jump = settings.get(JUMP);
         List<Value> blocks = jump instanceof Items(var items) ? items : List.of(jump);

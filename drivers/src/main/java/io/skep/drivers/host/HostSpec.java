@@ -13,12 +13,12 @@ import io.skep.plans.text.value.Values;
 import java.util.TreeMap;
 
 /**
- * The spec of a host resource. The driver's settings are kept in two maps, because a change of those in {@code settings}
- * is about another machine and one of those in {@code access} only about how it is reached.
+ * The spec of a host resource. The serialized form splits the driver's settings into two maps: a change in {@code
+ * settings} replaces the machine, while a change in {@code access} only affects how skep connects to it.
  *
- * @param driver name of the driver
- * @param name of the host
- * @param settings of the driver, both maps together
+ * @param driver the driver's name
+ * @param name the host's name
+ * @param settings the driver's settings, with both maps merged
  */
 record HostSpec(String driver, String name, Entries settings) {
 
@@ -39,7 +39,7 @@ record HostSpec(String driver, String name, Entries settings) {
         return new Type.MapOf(new Type.Anything(), false);
     }
 
-    /** Reads what {@link #toEntries} wrote. */
+    /** Parses the output of {@link #toEntries}. */
     static HostSpec of(Address address, Entries spec) {
         return new HostSpec(
                 Values.textOf(spec, "driver")
@@ -49,8 +49,9 @@ record HostSpec(String driver, String name, Entries settings) {
     }
 
     /**
-     * The settings to look with: the machine that is recorded, reached as is wanted now, so that a mended key or port
-     * counts at once. Access that waits for another resource is not known yet, and then the recorded one counts.
+     * Returns the settings for a refresh: the machine settings from the state with the access settings from the
+     * configuration, so that a corrected key or port takes effect immediately. If the configured access depends on
+     * another resource and is not known yet, the stored access is used.
      */
     static Entries forLooking(RefreshTarget target) {
         Entries recorded = target.spec();
@@ -62,7 +63,10 @@ record HostSpec(String driver, String name, Entries settings) {
         return Values.entriesOf(recorded, "settings").overlaidWith(access);
     }
 
-    /** The spec as the planner compares it; settings that are not written are left out: they are not looked after. */
+    /**
+     * Returns the spec in the form that the planner compares. Unset settings are omitted, because skep does not manage
+     * them.
+     */
     Entries toEntries(boolean ready) {
         Schema schema = Drivers.named(driver).settings();
         TreeMap<String, Value> machine = new TreeMap<>();

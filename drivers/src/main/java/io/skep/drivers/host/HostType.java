@@ -38,10 +38,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The kind {@code host}: turns any driver into a resource. */
+/** The {@code host} resource type, which exposes any driver as a resource. */
 public final class HostType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The resource kind, as it appears in addresses. */
     public static final String KIND = "host";
 
     private static final String SIMULATED = "simulated";
@@ -49,19 +49,24 @@ public final class HostType implements ResourceType {
     /** The drivers that are known to resolve their path settings with {@link Site#path}. Others get them as written. */
     private static final Set<String> PORTABLE_SETTINGS = Set.of("generic", "aws");
 
-    /** Seen of a host beside its spec, for who has to know whether a change of it starts it again. */
+    /**
+     * The key of an observed value that is not part of the spec. It lists the settings whose change reboots the host.
+     */
     private static final String RESTARTED_BY = "restarted_by";
 
     /**
-     * The resource that one {@code host} block asks for. The block must have a labelled block {@code driver} with the
-     * schemas of {@link Drivers#schemas}, and may have an attribute {@code name}. What is wrong with the settings goes
-     * to the item's problems.
+     * Returns the resource that a {@code host} block declares. The block must contain a labeled {@code driver} block
+     * that matches {@link Drivers#schemas}, and may have a {@code name} attribute. Invalid settings are reported to the
+     * block's diagnostics.
      */
     public static Resource resource(EvaluatedBlock item) {
         return resource(item, false);
     }
 
-    /** The same, except that the host is one of a simulated world, whichever driver the block names. */
+    /**
+     * Returns the resource that a {@code host} block declares, but as a simulated host, whichever driver the block
+     * names.
+     */
     public static Resource simulated(EvaluatedBlock item) {
         return resource(item, true);
     }
@@ -74,7 +79,7 @@ public final class HostType implements ResourceType {
         }
         Entries written = chosen.getValue() instanceof Entries entries ? entries : Entries.NONE;
         for (String problem : Drivers.named(chosen.getKey()).problems(written)) {
-            item.problems().error("Wrong driver settings", item.address() + ": " + problem, item.place());
+            item.problems().error("Invalid driver settings", item.address() + ": " + problem, item.place());
         }
         Entries settings = simulated ? written : completed(item, chosen.getKey(), written);
         HostSpec spec = simulated && !chosen.getKey().equals(SIMULATED)
@@ -92,19 +97,25 @@ public final class HostType implements ResourceType {
                             settings, new LocalPaths(item.beside().path("."))::portable)
                     : settings;
         } catch (UserError wrong) {
-            item.problems().error("Wrong driver settings", item.address() + ": " + wrong.getMessage(), item.place());
+            item.problems().error("Invalid driver settings", item.address() + ": " + wrong.getMessage(), item.place());
             return written;
         }
     }
 
-    /** A machine lives on nothing but other machines: what its engine loads or its node is told must not replace it. */
+    /**
+     * Returns the block's dependencies on other hosts. Other dependencies are dropped, because a change to the engine's
+     * archives or the node's settings must not replace the machine.
+     */
     private static SortedSet<Address> needs(EvaluatedBlock item) {
         TreeSet<Address> hosts = new TreeSet<>(item.needs());
         hosts.removeIf(need -> !need.kind().equals(KIND));
         return hosts;
     }
 
-    /** The name of the host a block stands for: as written, else its key in {@code for_each}, else its label. */
+    /**
+     * Returns the name of the host that a block declares: its {@code name} attribute, else its {@code for_each} key,
+     * else its label.
+     */
     public static String nameOf(EvaluatedBlock item) {
         return Values.textOf(item.body(), "name").orElse(item.address().label());
     }
@@ -135,8 +146,7 @@ public final class HostType implements ResourceType {
             Optional<String> missing = host.flatMap(Found::endpoint).flatMap(endpoint -> missing(window, endpoint));
             if (missing.isPresent()) {
                 return target.recorded().isPresent()
-                        ? new Observed.Unreachable("The way to host " + spec.name() + " leads through " + missing.get()
-                                + ", which is not there")
+                        ? new Observed.Unreachable("Host " + spec.name() + " is reached through " + missing.get() + ", which does not exist")
                         : new Observed.Absent();
             }
             return host.isPresent()
@@ -151,7 +161,9 @@ public final class HostType implements ResourceType {
         }
     }
 
-    /** The host of the topology on the way that does not exist, or not yet. */
+    /**
+     * Returns the jump host of this topology on the route to the endpoint that does not exist, or does not exist yet.
+     */
     private static Optional<String> missing(ReadContext window, Endpoint endpoint) {
         return endpoint.via().flatMap(jump -> switch (jump) {
             case Jump.OfTopology(String host) ->
@@ -184,7 +196,7 @@ public final class HostType implements ResourceType {
 
     @Override
     public Optional<String> alone(Address address, Entries before, Entries after) {
-        return Optional.of("its engine and its part in the swarm stand on it, so the old one must be gone first");
+        return Optional.of("its engine and its swarm node depend on it, so the old host must be destroyed first");
     }
 
     @Override
@@ -199,10 +211,13 @@ public final class HostType implements ResourceType {
 
     private static Observed unreachable(HostSpec spec, RemoteException failed) {
         return new Observed.Unreachable(
-                "Cannot look for host " + spec.name() + " (driver " + spec.driver() + "): " + failed.getMessage());
+                "Cannot refresh host " + spec.name() + " (driver " + spec.driver() + "): " + failed.getMessage());
     }
 
-    /** A host that nobody recorded is not ready: creating it again is what records it. */
+    /**
+     * Builds the observed state of an existing host. A host that is not in the state is reported as not ready, so that
+     * the create step runs again and adds it.
+     */
     private static Observed present(Site site, HostSpec spec, Found host, boolean recorded, Entries known) {
         HostSpec seen = new HostSpec(spec.driver(), spec.name(), spec.settings().overlaidWith(host.settings()));
         // A missing key says nothing about the host, so it is not drift. MissingKeys refuses the plan.
@@ -221,11 +236,11 @@ public final class HostType implements ResourceType {
                 outputsOf(site, spec.name(), host));
     }
 
-    /** Whatever a host's resource tells others: its endpoint, its name and the driver's id. */
+    /** Returns the outputs of a host resource: its endpoint, its name and the driver's ID for it. */
     static Entries outputsOf(Site site, String name, Found host) {
         TreeMap<String, Value> outputs = new TreeMap<>();
         host.endpoint().ifPresent(endpoint -> {
-            // What an earlier endpoint had and this one has not must not go on counting.
+            // Clear every endpoint output first, so that no value of a previous endpoint survives.
             Endpoint.OUTPUTS.forEach(key -> outputs.put(key, Value.NOTHING));
             outputs.putAll(HostPaths.portableOutputs(endpoint.toOutputs(), site.folder(), site.settings())
                     .entries());

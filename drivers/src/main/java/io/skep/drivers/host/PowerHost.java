@@ -15,17 +15,18 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.Locale;
 
-/** Turns a recorded host off or on because somebody typed that. A host that is gone is not made anew. */
+/** Powers a host in the state off or on at the user's request. It never recreates a host that no longer exists. */
 public record PowerHost(Address address, String driver, String name, Entries settings, Power wanted) implements Step {
 
-    /** The step for a host as it is recorded; where its driver cannot do that, a {@link UserError} says what to do instead. */
+    /**
+     * Returns the step for a host's stored spec.
+     *
+     * @throws UserError if the driver does not support the power state; the message suggests an alternative
+     */
     public static PowerHost of(Address address, Entries recorded, Power wanted) {
         HostSpec spec = HostSpec.of(address, recorded);
         if (!powered(spec.driver(), spec.name()).powers(spec.settings()).contains(wanted)) {
-            throw new UserError("Host " + spec.name() + " cannot be "
-                    + (wanted == Power.OFF ? "stopped" : wanted.name().toLowerCase(Locale.ROOT)) + ": its driver, "
-                    + spec.driver() + ", does not do that with such a host. To take its tasks off it, type: skep drain "
-                    + spec.name());
+            throw new UserError("Host " + spec.name() + " cannot be " + (wanted == Power.OFF ? "stopped" : wanted.name().toLowerCase(Locale.ROOT)) + ": the " + spec.driver() + " driver does not support that for this host. To move its tasks to other nodes, run `skep drain " + spec.name() + "`.");
         }
         return new PowerHost(address, spec.driver(), spec.name(), spec.settings(), wanted);
     }
@@ -34,9 +35,7 @@ public record PowerHost(Address address, String driver, String name, Entries set
         if (Drivers.named(driver) instanceof PowerControl powered) {
             return powered;
         }
-        throw new UserError("Host " + name + " cannot be turned off and on from here: its driver, " + driver
-                + ", does not do that. Do it where the machine is run. Before it is off, type: skep drain " + name
-                + "; once it is on again: skep activate " + name);
+        throw new UserError("skep cannot power host " + name + " off or on: the " + driver + " driver does not support it. Use the tools that manage the machine. Run `skep drain " + name + "` before you power it off, and `skep activate " + name + "` after it is back on.");
     }
 
     @Override
@@ -57,11 +56,11 @@ public record PowerHost(Address address, String driver, String name, Entries set
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         HostTag tag = new HostTag(world.ownership(), address, name);
-        // Unresolved, as where a host is destroyed: nothing here needs a secret.
+        // Leave secrets unresolved, as DestroyHost does: this step does not need them.
         Site site = new Site(world.ownership(), world.folder(), world.ownFolder(), settings, world::say);
         Driver finder = Drivers.named(driver);
         if (finder.find(site, tag).isEmpty()) {
-            throw new UserError("Host " + name + " is not there any more. To have it made anew, type: skep apply");
+            throw new UserError("Host " + name + " no longer exists. Run `skep apply` to recreate it.");
         }
         powered(driver, name).power(site, tag, wanted);
         return switch (wanted) {
@@ -73,6 +72,6 @@ public record PowerHost(Address address, String driver, String name, Entries set
     private Found started(Driver finder, Site site, HostTag tag) throws RemoteException, InterruptedException {
         return finder.find(site, tag)
                 .filter(Found::ready)
-                .orElseThrow(() -> new RemoteException("Host " + name + " was started and is not ready", true));
+                .orElseThrow(() -> new RemoteException("Host " + name + " was started but is not ready", true));
     }
 }

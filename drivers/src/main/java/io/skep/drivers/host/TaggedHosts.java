@@ -20,23 +20,23 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Every host that bears the marks of a topology's name, whichever state it belongs to: for whoever looks for what is left over. Only drivers
- * that are at hand and can list what they made are asked.
+ * All hosts tagged with a topology's name, whichever state they belong to. Used to find orphans. Only drivers that are
+ * already loaded and can list their hosts are queried.
  *
- * @param silent why a driver could not be asked, or not everywhere, by its name
- * @param closed the drivers of clouds that this machine has no access to
+ * @param silent by driver name, the reason why a driver could not be queried, or could be queried only in part
+ * @param closed the drivers that are unavailable on this machine, such as clouds without credentials
  */
 public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, SortedSet<String> closed) {
 
-    /** A host and the driver that made it. */
+    /** A host and the driver that created it. */
     public record Host(String driver, Tagged tagged, Entries outputs) {
 
-        /** The lineage of the state that it belongs to. */
+        /** Returns the lineage of the state that the host belongs to. */
         public String lineage() {
             return tagged.tag().owner().lineage();
         }
 
-        /** The host as a resource that nobody recorded. */
+        /** Returns the host as a resource that is not in the state. */
         public OwnedResource owned() {
             HostTag tag = tagged.tag();
             HostSpec spec = new HostSpec(driver, tag.name(), tagged.host().settings());
@@ -48,7 +48,7 @@ public record TaggedHosts(List<Host> hosts, SortedMap<String, String> silent, So
         hosts = List.copyOf(hosts);
     }
 
-    /** Asks the drivers, one after the other; changes nothing. */
+    /** Queries the drivers sequentially. Read-only. */
     public static TaggedHosts of(ReadContext window) throws InterruptedException {
         return of(window, _ -> true);
     }

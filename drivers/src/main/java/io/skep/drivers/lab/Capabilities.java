@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which capabilities a host gets: each that the engine can grant. Asking for all of them, as {@code --privileged} does,
- * fails as a whole where one is missing.
+ * Determines the Linux capabilities for a lab host: all those that the engine can grant. Requesting every capability,
+ * as {@code --privileged} does, fails entirely if one is unavailable.
  */
 final class Capabilities {
 
@@ -21,7 +21,10 @@ final class Capabilities {
         this.docker = docker;
     }
 
-    /** Those the engine grants: on this machine those of this very process, else found by trying, once. */
+    /**
+     * Returns the capabilities that the engine can grant. For a local engine they are those of this process. A remote
+     * engine is probed once.
+     */
     synchronized List<String> grantedBy(DockerEndpoint engine, String image) throws RemoteException, InterruptedException {
         List<String> granted = known.get(engine);
         if (granted == null) {
@@ -31,7 +34,7 @@ final class Capabilities {
         return granted;
     }
 
-    /** Halves what is refused until the refused ones are found. */
+    /** Returns the grantable subset of the capabilities, by bisecting each set that the engine rejects. */
     private List<String> grantedOf(List<String> names, String image) throws RemoteException, InterruptedException {
         if (docker.run(LabCommands.tryCapabilities(image, names)).ok()) {
             return names;
@@ -49,7 +52,7 @@ final class Capabilities {
         try {
             return LinuxCapabilities.ofThisMachine();
         } catch (IOException failed) {
-            throw new RemoteException("cannot read which capabilities this machine has", false, failed);
+            throw new RemoteException("cannot read the Linux capabilities of this machine", false, failed);
         }
     }
 }

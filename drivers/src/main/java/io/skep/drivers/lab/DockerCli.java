@@ -3,13 +3,16 @@ package io.skep.drivers.lab;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 
-/** Runs docker commands; the one way by which this driver reaches an engine. Used by several threads at once. */
+/**
+ * Runs docker commands. The lab driver reaches an engine only through this interface. Implementations must be
+ * thread-safe.
+ */
 interface DockerCli {
 
-    /** Runs a command and gives its output; a non-zero exit is not an exception. */
+    /** Runs a command and returns its result. A non-zero exit status does not throw. */
     CommandResult run(DockerCommand command) throws RemoteException, InterruptedException;
 
-    /** Runs a command that must succeed and gives what it printed, without the white space around it. */
+    /** Runs a command and returns its stripped standard output. Throws if the command fails. */
     default String need(DockerCommand command) throws RemoteException, InterruptedException {
         CommandResult output = run(command);
         if (!output.ok()) {
@@ -19,7 +22,7 @@ interface DockerCli {
         return output.out().strip();
     }
 
-    /** Why a command failed, in few words. */
+    /** Returns a short description of why a command failed. */
     static String reason(CommandResult output) {
         String said = (output.err().isBlank() ? output.out() : output.err()).strip();
         String last = said.isEmpty() ? "exit status " + output.exit() : said;

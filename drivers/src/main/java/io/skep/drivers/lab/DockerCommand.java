@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One call of the docker command as a value. Secrets never go into the words; they go into {@code input}.
+ * An immutable invocation of the docker CLI. Secrets belong in {@code input}, never in the arguments.
  *
- * @param words after {@code docker}
- * @param input what it reads from its standard input; never shown
- * @param limit after which it is given up
+ * @param words the arguments after {@code docker}
+ * @param input the standard input, which is never displayed
+ * @param limit the time after which the command is aborted
  */
 record DockerCommand(List<String> words, Optional<byte[]> input, Duration limit) {
 
@@ -25,24 +25,24 @@ record DockerCommand(List<String> words, Optional<byte[]> input, Duration limit)
         return new DockerCommand(List.of(words), Optional.empty(), USUAL);
     }
 
-    /** This with more words at its end. */
+    /** Returns a copy with the given arguments appended. */
     DockerCommand with(String... more) {
         return with(List.of(more));
     }
 
-    /** This with more words at its end. */
+    /** Returns a copy with the given arguments appended. */
     DockerCommand with(List<String> more) {
         List<String> all = new ArrayList<>(words);
         all.addAll(more);
         return new DockerCommand(all, input, limit);
     }
 
-    /** This reading the given bytes. */
+    /** Returns a copy with the given standard input. */
     DockerCommand fed(byte[] bytes) {
         return new DockerCommand(words, Optional.of(bytes), limit);
     }
 
-    /** The line as one would type it. */
+    /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
         return "docker " + Command.quoted(words);

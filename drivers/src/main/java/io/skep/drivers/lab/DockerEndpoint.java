@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where the engine is that the docker command talks to, as {@code docker context inspect} says.
+ * The endpoint of the engine that the docker CLI uses, as reported by {@code docker context inspect}.
  *
- * @param url {@code unix:///var/run/docker.sock}, {@code ssh://root@farm}, {@code tcp://10.0.0.5:2376}
+ * @param url for example {@code unix:///var/run/docker.sock}, {@code ssh://root@farm} or {@code tcp://10.0.0.5:2376}
  */
 record DockerEndpoint(String url) {
 
@@ -18,25 +18,31 @@ record DockerEndpoint(String url) {
         return new DockerEndpoint(docker.need(LabCommands.engine()));
     }
 
-    /** Whether its containers' addresses can be reached from here: it runs on this very Linux machine. */
+    /**
+     * Returns whether the engine runs directly on this Linux machine, so that its containers' addresses are reachable.
+     */
     boolean here() {
         return url.startsWith(UNIX)
                 && System.getProperty("os.name").equals("Linux")
                 && !url.contains(".docker/desktop");
     }
 
-    /** Where ports that its containers publish are reached from here. */
+    /** Returns the host at which this machine reaches the containers' published ports. */
     String host() {
         String host = url.startsWith(UNIX) ? null : URI.create(url).getHost();
         return host == null ? "127.0.0.1" : host;
     }
 
-    /** Whether it is this machine's engine and nothing listens there: not installed, or stopped. */
+    /**
+     * Returns whether the engine is local and is stopped or not installed. Call this only after a request to it has
+     * failed.
+     */
     boolean stopped() {
         return here() && silent(Path.of(url.substring(UNIX.length())));
     }
 
-    // A socket that may be written to but gives no answer has no engine behind it; one that may not is another matter.
+    // A writable socket that does not respond has no engine behind it. A socket that is not writable is a permission
+    // problem instead.
     private static boolean silent(Path socket) {
         return !Files.exists(socket) || Files.isWritable(socket);
     }

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The docker command of this machine, with its own ways to choose an engine: DOCKER_HOST, contexts, TLS, ssh://. */
+/**
+ * Runs this machine's docker CLI, which selects the engine in its usual ways: DOCKER_HOST, contexts, TLS and ssh://.
+ */
 final class DockerProcess implements DockerCli {
 
     @Override
@@ -19,8 +21,7 @@ final class DockerProcess implements DockerCli {
             LocalProcess docker = LocalProcess.quiet(words, command.limit());
             return command.input().map(docker::fed).orElse(docker).run();
         } catch (IOException missing) {
-            throw new DriverUnavailableException("The docker command cannot be started (" + missing.getMessage()
-                    + "); install it with: sudo apt-get install docker.io");
+            throw new DriverUnavailableException("Cannot run the docker command (" + missing.getMessage() + "). To install it, run: sudo apt-get install docker.io");
         }
     }
 }

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The images that hosts start from: made once by the recipe {@code host-image.sh} and kept on the engine under a name that
- * ends with the recipe's hash, so that a changed recipe makes a new image. Hosts that have a Docker Engine from the start come
- * from a second one, made from the first with the packages that are fetched in it.
+ * Builds the images that lab hosts start from. An image is built once by {@code host-image.sh} and kept on the engine.
+ * Its name ends with the script's hash, so a changed script produces a new image. Hosts with Docker Engine preinstalled
+ * use a second image, built on the first from the packages already downloaded into it.
  */
 final class HostImage {
 
@@ -37,19 +37,27 @@ final class HostImage {
         this.machine = machine;
     }
 
-    /** {@code skep-host:bookworm-0123456789ab}, {@code skep-host:trixie-own-0123456789ab}. */
+    /**
+     * Returns the base image's name, such as {@code skep-host:bookworm-0123456789ab} or {@code
+     * skep-host:trixie-own-0123456789ab}.
+     */
     static String name(String suite, LabKernel kernel) {
         String kind = kernel == LabKernel.OWN ? suite + "-own" : suite;
         return "skep-host:" + kind + "-" + hash(recipe()).substring(0, 12);
     }
 
-    /** {@code skep-host:bookworm-0123456789ab-engine-0123}. */
+    /**
+     * Returns the name of the image with Docker Engine, such as {@code skep-host:bookworm-0123456789ab-engine-0123}.
+     */
     static String nameWithEngine(String suite, LabKernel kernel) {
         return name(suite, kernel) + "-engine-"
                 + hash(withEngine(suite, kernel)).substring(0, 4);
     }
 
-    /** The image's name; it is made first where the engine does not have it. Those who come meanwhile wait. */
+    /**
+     * Returns the image's name, and builds the image first if the engine does not have it. Concurrent callers wait for
+     * the build.
+     */
     String ensure(LabSettings settings, Site site) throws RemoteException, InterruptedException {
         String plain = name(settings.suite(), settings.kernel());
         boolean engine = settings.withEngine().orElse(false);
@@ -63,7 +71,7 @@ final class HostImage {
                 make(plain, settings, site);
             }
             if (!present(image)) {
-                site.say("Making the host image " + image + " with Docker Engine in it");
+                site.say("Building the host image " + image + " with Docker Engine preinstalled");
                 docker.need(LabCommands.build(image, withEngine(settings.suite(), settings.kernel())));
             }
             return image;
@@ -90,9 +98,7 @@ final class HostImage {
                     + " Run: sudo apt-get install mmdebstrap debian-archive-keyring");
         }
         String from = source(settings);
-        site.say("Making the host image " + image
-                + (from.equals("packages") ? " from Debian packages" : " from " + settings.system())
-                + "; this takes about a minute, once");
+        site.say("Building the host image " + image + (from.equals("packages") ? " from Debian packages" : " from " + settings.system()) + " (first use only, about a minute)");
         try {
             Path script = Files.createTempFile("skep-host-image", ".sh");
             try {
@@ -106,31 +112,27 @@ final class HostImage {
                         settings.kernel().word());
                 CommandResult output = LocalProcess.quiet(words, LIMIT).run();
                 if (!output.ok()) {
-                    throw new UserError("The host image for " + settings.system()
-                            + (settings.kernel() == LabKernel.OWN ? " with a kernel of its own" : "")
-                            + " could not be made from "
-                            + (from.equals("packages") ? "Debian packages" : "an image") + ": "
-                            + DockerCli.reason(output));
+                    throw new UserError("Cannot build the host image for " + settings.system() + (settings.kernel() == LabKernel.OWN ? " with its own kernel" : "") + " from " + (from.equals("packages") ? "Debian packages" : "an image") + ": " + DockerCli.reason(output));
                 }
             } finally {
                 Files.deleteIfExists(script);
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot run the recipe of the host image", failed);
+            throw new UncheckedIOException("cannot run the script that builds the host image", failed);
         }
-        site.say("Made the host image " + image);
+        site.say("Built the host image " + image);
     }
 
     boolean hasBaseImage(LabSettings settings) throws RemoteException, InterruptedException {
         return present(name(settings.suite(), settings.kernel()));
     }
 
-    /** Whether building this image would need mmdebstrap, and it is not installed. */
+    /** Returns whether building this image needs mmdebstrap and mmdebstrap is not installed. */
     boolean lacksBuilder(LabSettings settings) {
         return source(settings).equals("packages") && !machine.has("mmdebstrap");
     }
 
-    /** Root builds from packages by default, because that needs no registry. */
+    /** Returns what to build the image from. For root the default is packages, because that needs no registry. */
     private String source(LabSettings settings) {
         return settings.from().orElse(machine.root() ? "packages" : "image");
     }
@@ -138,7 +140,7 @@ final class HostImage {
     private static byte[] recipe() {
         try (InputStream stream = HostImage.class.getResourceAsStream("host-image.sh")) {
             if (stream == null) {
-                throw new IllegalStateException("host-image.sh is not packed");
+                throw new IllegalStateException("the resource host-image.sh is missing");
             }
             return stream.readAllBytes();
         } catch (IOException failed) {
@@ -150,7 +152,7 @@ final class HostImage {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
+            throw new IllegalStateException("this Java runtime does not support SHA-256", missing);
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Every docker command of this driver. Pure. */
+/** Builds every docker command that the lab driver runs. Has no side effects. */
 final class LabCommands {
 
     static final String HOST_KEY_LABEL = "io.skep.host-key";
@@ -38,17 +38,17 @@ final class LabCommands {
 
     private LabCommands() {}
 
-    /** Where the engine is; asks no engine. */
+    /** Prints the engine's endpoint without contacting the engine. */
     static DockerCommand engine() {
         return DockerCommand.of("context", "inspect", "--format", "{{.Endpoints.docker.Host}}");
     }
 
-    /** Every container of the engine with its marks; succeeds with no line where there is none. */
+    /** Lists all containers with their ownership labels. Succeeds with no output if there are none. */
     static DockerCommand containers() {
         return DockerCommand.of("ps", "--all", "--no-trunc", "--format", MARKS + "{{.Names}}");
     }
 
-    /** The networks whose name contains a text, with their marks. */
+    /** Lists the networks whose name contains the given text, with their ownership labels. */
     static DockerCommand networks(String name) {
         return DockerCommand.of(
                 "network", "ls", "--no-trunc", "--filter", "name=" + name, "--format", MARKS + "{{.Name}}");
@@ -70,7 +70,7 @@ final class LabCommands {
         return DockerCommand.of("network", "rm", id);
     }
 
-    /** Takes a container, running or not, off a network. */
+    /** Disconnects a container, running or not, from a network. */
     static DockerCommand disconnect(String network, String container) {
         return DockerCommand.of("network", "disconnect", "--force", network, container);
     }
@@ -79,12 +79,15 @@ final class LabCommands {
         return DockerCommand.of("network", "connect", network, container);
     }
 
-    /** What one container is, a fact a line. */
+    /** Inspects a container, printing one {@code key=value} property per line. */
     static DockerCommand facts(String id) {
         return DockerCommand.of("inspect", "--type", "container", "--format", FACTS, id);
     }
 
-    /** The container, not started. It runs as long as its systemd does and comes back when that restarts. */
+    /**
+     * Creates the container without starting it. The container runs as long as its systemd does, and restarts when the
+     * host reboots.
+     */
     static DockerCommand create(Plan plan) {
         List<String> words =
                 new ArrayList<>(List.of("create", "--name", plan.container, "--hostname", plan.tag.name()));
@@ -118,18 +121,21 @@ final class LabCommands {
         return new DockerCommand(words, Optional.empty(), Duration.ofMinutes(2));
     }
 
-    /** systemd mounts its own control groups on an empty folder; the machine's are never bound into the host. */
+    /**
+     * Returns the flags for systemd, which mounts its own cgroups on an empty directory. This machine's cgroups are
+     * never bind-mounted into the host.
+     */
     private static List<String> systemd() {
         return List.of(
                 "--stop-signal", "SIGRTMIN+3", "--cgroupns", "private", "--tmpfs", "/sys/fs/cgroup:rw,exec,mode=755");
     }
 
-    /** The kernel ends its system in order, which takes some seconds. */
+    /** Returns the flags for a host with its own kernel, which needs several seconds to shut down gracefully. */
     private static List<String> kernel() {
         return List.of("--stop-signal", "SIGTERM", "--stop-timeout", "60");
     }
 
-    /** What the container is made of; {@code hostKey} is the public line. */
+    /** The parameters of a host's container. {@code hostKey} is the public key line. */
     record Plan(
             HostTag tag,
             LabSettings settings,
@@ -140,7 +146,10 @@ final class LabCommands {
             List<String> capabilities,
             boolean publishSsh) {}
 
-    /** An engine's data cannot lie on a container's own layers; /opt is where people like to move it to. */
+    /**
+     * Returns the storage flags. An engine cannot keep its data on a container's own layers. /opt is a volume too,
+     * because users often move the data there.
+     */
     private static List<String> storage(LabSettings settings) {
         List<String> words = new ArrayList<>();
         settings.disk()
@@ -151,7 +160,10 @@ final class LabCommands {
         return words;
     }
 
-    /** Disks are files of a volume; the machine's name servers are those that a kernel of its own can ask. */
+    /**
+     * Returns the flags for a host with its own kernel. Its disks are files in a volume. It gets this machine's name
+     * servers, because those are the ones that it can query.
+     */
     private static List<String> disks(LabSettings settings) {
         List<String> words = new ArrayList<>(List.of(
                 "--volume",
@@ -167,7 +179,8 @@ final class LabCommands {
 
     private static List<String> limits(LabSettings settings) {
         List<String> words = new ArrayList<>();
-        // A kernel of its own has its memory in the container's, beside what the container itself needs.
+        // A host's own kernel takes its memory from the container, on top of what the container itself needs, so the
+        // container gets no limit.
         settings.memory()
                 .filter(_ -> settings.kernel() == LabKernel.SHARED)
                 .ifPresent(bytes -> words.addAll(List.of("--memory", Long.toString(bytes))));
@@ -177,7 +190,7 @@ final class LabCommands {
         return words;
     }
 
-    /** Unpacks a tar archive, given as input, in a container that need not run. */
+    /** Extracts a tar archive from standard input into a container, which need not be running. */
     static DockerCommand unpack(String id, byte[] tar) {
         return DockerCommand.of("cp", "-", id + ":/").fed(tar);
     }
@@ -186,12 +199,14 @@ final class LabCommands {
         return DockerCommand.of("start", id);
     }
 
-    /** Ends the host's system in order; its engine may need a while for its own containers. */
+    /** Shuts the host down gracefully, allowing time for its engine to stop its own containers. */
     static DockerCommand stop(String id) {
         return DockerCommand.of("stop", "-t", "60", id);
     }
 
-    /** Unlike {@code docker kill}, this is content with a container that has ended. */
+    /**
+     * Stops the container immediately. Unlike {@code docker kill}, this succeeds if the container has already exited.
+     */
     static DockerCommand kill(String id) {
         return DockerCommand.of("stop", "-t", "0", id);
     }
@@ -208,12 +223,12 @@ final class LabCommands {
         return DockerCommand.of("logs", "--tail", "10", id);
     }
 
-    /** What the container said since a moment of its last start. */
+    /** Prints the container's logs since the given timestamp, which is that of its last start. */
     static DockerCommand linesSince(String moment, String id) {
         return DockerCommand.of("logs", "--since", moment, id);
     }
 
-    /** Removes a container, running or not, with the volumes that were made for it. */
+    /** Removes a container, running or not, with its anonymous volumes. */
     static DockerCommand remove(String id) {
         return DockerCommand.of("rm", "--force", "--volumes", id);
     }
@@ -222,13 +237,13 @@ final class LabCommands {
         return DockerCommand.of("image", "ls", "--quiet", name);
     }
 
-    /** Makes an image from what a Dockerfile, given as input, says; it needs no other file and no network. */
+    /** Builds an image from a Dockerfile on standard input, without a build context or network. */
     static DockerCommand build(String name, byte[] dockerfile) {
         List<String> words = List.of("build", "--quiet", "--force-rm", "--network", "none", "--tag", name, "-");
         return new DockerCommand(words, Optional.of(dockerfile), Duration.ofMinutes(10));
     }
 
-    /** Succeeds when the engine grants the capabilities. */
+    /** Runs a container that succeeds only if the engine grants the capabilities. */
     static DockerCommand tryCapabilities(String image, List<String> capabilities) {
         DockerCommand command = DockerCommand.of("run", "--rm", "--network", "none");
         for (String name : capabilities) {

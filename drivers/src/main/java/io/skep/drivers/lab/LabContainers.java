@@ -7,26 +7,24 @@ import io.skep.plans.remote.RemoteException;
 import java.util.List;
 import java.util.Optional;
 
-/** Every container of the engine at one moment. */
+/** A snapshot of all containers on the engine. */
 record LabContainers(List<LabeledObject> all) {
 
     static LabContainers list(DockerCli docker) throws RemoteException, InterruptedException {
         return new LabContainers(LabeledObject.read(docker.need(LabCommands.containers())));
     }
 
-    /** The container of a host, known by its marks whatever its name. */
+    /** Finds a host's container by its labels, regardless of its name. */
     Optional<LabeledObject> of(HostTag tag) {
         return all.stream().filter(container -> container.is(tag)).findFirst();
     }
 
-    /** Refuses when a container that is not the host's bears the name the host's would have. */
+    /** Throws {@link ForeignHost} if another container has the name that the host's container would have. */
     void refuseForeign(HostTag tag) {
         String name = nameFor(tag);
         for (LabeledObject container : all) {
             if (container.name().equals(name) && !container.is(tag)) {
-                throw new ForeignHost("There is a container " + name + " already, and " + container.whose()
-                        + "; remove it with docker rm -f " + name
-                        + ", or name this topology otherwise with skep { name = \"...\" }.");
+                throw new ForeignHost("A container named " + name + " already exists, and " + container.whose() + ". Remove it with `docker rm -f " + name + "`, or rename this topology with skep { name = \"...\" }.");
             }
         }
     }
@@ -35,12 +33,12 @@ record LabContainers(List<LabeledObject> all) {
         return all.stream().noneMatch(container -> container.belongsTo(owner));
     }
 
-    /** The name of a host's container: {@code <topology>-<host>}. */
+    /** Returns the name of a host's container: {@code <topology>-<host>}. */
     static String nameFor(HostTag tag) {
         return nameable(tag.owner().topology()) + "-" + nameable(tag.name());
     }
 
-    /** A name with what Docker does not allow in one replaced by dashes. */
+    /** Replaces the characters that Docker does not allow in a name with dashes. */
     static String nameable(String name) {
         return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }

@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Hosts are containers with systemd and sshd on a Docker Engine. */
+/** The {@code lab} driver, whose hosts are containers that run systemd and sshd on a Docker Engine. */
 public final class LabDriver implements Driver, PowerControl {
 
-    /** Hosts that come and go together. */
+    /** Identifies a group of hosts that share a network and an SSH key. */
     private record Place(Ownership owner, Path ownFolder) {}
 
     private final DockerCli docker;
@@ -37,7 +37,7 @@ public final class LabDriver implements Driver, PowerControl {
     private final Map<Place, SharedLabResources> shared = new ConcurrentHashMap<>();
     private volatile Optional<DockerEndpoint> known = Optional.empty();
 
-    /** The driver on the engine that the docker command of this machine talks to. */
+    /** Creates a driver for the engine that this machine's docker CLI uses. */
     public LabDriver() {
         this(new DockerProcess(), SshReadiness.REAL);
     }
@@ -81,7 +81,10 @@ public final class LabDriver implements Driver, PowerControl {
         return Optional.empty();
     }
 
-    /** A run that was killed before the first container leaves the network, and so does who removes all containers by hand. */
+    /**
+     * Reports the network, which is left over if a run was killed before the first container or all containers were
+     * removed by hand.
+     */
     @Override
     public Optional<String> remains(Site site, HostTag tag) throws RemoteException, InterruptedException {
         if (!containers(engine()).noneOf(tag.owner())) {
@@ -154,7 +157,7 @@ public final class LabDriver implements Driver, PowerControl {
         }
         Found found = host.found(engine, loginKey(site));
         if (host.kernel() == LabKernel.OWN && found.endpoint().isPresent()) {
-            // On a busy machine its system takes minutes to come up, where those in containers take a second.
+            // On a busy machine, a host with its own kernel takes minutes to boot. Other lab hosts take a second.
             greeting.await(tag.name(), found.endpoint().get());
         }
         return found;
@@ -190,7 +193,9 @@ public final class LabDriver implements Driver, PowerControl {
         }
     }
 
-    /** Brings a host that was made earlier back to where it can be used. */
+    /**
+     * Makes an existing host usable again: authorizes a new SSH key, starts the container and reconnects it, as needed.
+     */
     private String revive(LabHost host, Site site, HostTag tag, LabSettings settings)
             throws RemoteException, InterruptedException {
         if (commons(site).keyIsNew()) {
@@ -204,7 +209,7 @@ public final class LabDriver implements Driver, PowerControl {
         if (facts(host.id()).offNetwork()) {
             commons(site).rejoin(tag, settings.subnet(), host.id());
             if (host.kernel() == LabKernel.OWN) {
-                // Its kernel holds on to the interface that is gone.
+                // The host's kernel still uses the old network interface, so it must reboot.
                 docker.need(LabCommands.restart(host.id()));
             }
         }
@@ -216,8 +221,7 @@ public final class LabDriver implements Driver, PowerControl {
         if (!host.running()) {
             CommandResult lines = docker.run(LabCommands.lastLines(id));
             throw new RemoteException(
-                    "The container of host " + tag.name() + " is " + host.status()
-                            + " right after its start; its last lines: " + DockerCli.reason(lines),
+                    "The container of host " + tag.name() + " is " + host.status() + " immediately after starting. Last log lines: " + DockerCli.reason(lines),
                     false);
         }
         return host;
@@ -227,7 +231,7 @@ public final class LabDriver implements Driver, PowerControl {
         return LabHost.read(docker.need(LabCommands.facts(id)));
     }
 
-    /** Asked once: each docker command is a process. */
+    /** Returns the engine's endpoint. It is cached, because every docker command starts a process. */
     private DockerEndpoint engine() throws RemoteException, InterruptedException {
         if (known.isEmpty()) {
             known = Optional.of(DockerEndpoint.of(docker));
@@ -242,8 +246,7 @@ public final class LabDriver implements Driver, PowerControl {
             throw missing;
         } catch (RemoteException failed) {
             if (engine.stopped()) {
-                throw new DriverUnavailableException("No Docker Engine answers at " + engine.url() + ": " + failed.getMessage()
-                        + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
+                throw new DriverUnavailableException("Cannot connect to Docker Engine at " + engine.url() + ": " + failed.getMessage() + "\nStart it (sudo systemctl start docker) or install it (sudo apt-get install docker.io).");
             }
             throw failed;
         }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What {@link LabCommands#facts} told of one container. */
+/** The properties of one container, parsed from the output of {@link LabCommands#facts}. */
 record LabHost(Map<String, String> facts) {
 
     private static final Pattern SIZE = Pattern.compile("size=(\\d+)");
@@ -32,7 +32,10 @@ record LabHost(Map<String, String> facts) {
         return fact("id");
     }
 
-    /** {@code created}, {@code running}, {@code paused}, {@code restarting}, {@code exited}, {@code dead}. */
+    /**
+     * Returns the container's status: {@code created}, {@code running}, {@code paused}, {@code restarting}, {@code
+     * exited} or {@code dead}.
+     */
     String status() {
         return fact("status");
     }
@@ -41,7 +44,10 @@ record LabHost(Map<String, String> facts) {
         return status().equals("running");
     }
 
-    /** Whether it can never become a host: the private half of its host key is lost when it was never started. */
+    /**
+     * Returns whether the container can never become a usable host. If it was never started, its private host key may
+     * be lost.
+     */
     boolean abandoned() {
         return status().equals("created") || status().equals("dead") || status().equals("removing");
     }
@@ -50,12 +56,12 @@ record LabHost(Map<String, String> facts) {
         return LabKernel.of(fact(LabCommands.KERNEL_VARIABLE));
     }
 
-    /** When its container was last started, as the engine tells it. */
+    /** Returns when the container was last started, in the engine's format. */
     String started() {
         return fact("started");
     }
 
-    /** Whether it runs and has no address. */
+    /** Returns whether the container is running without an IP address. */
     boolean offNetwork() {
         return running() && fact("address").isEmpty();
     }

@@ -7,10 +7,13 @@ import io.skep.plans.remote.RemoteException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Makes one host: image, network, container, its keys, start. Each act can be the last before a kill. */
+/**
+ * Creates one lab host: ensures the image and the network, creates the container, copies its keys in and starts it. The
+ * run may be killed after any of these actions.
+ */
 record LabHostCreator(DockerCli docker, DockerEndpoint engine, HostImage images, Capabilities capabilities, SharedLabResources commons) {
 
-    /** Gives the id of the started container. */
+    /** Creates and starts the host's container, and returns its ID. */
     String make(Site site, HostTag tag, LabSettings settings) throws RemoteException, InterruptedException {
         String image = images.ensure(settings, site);
         List<String> granted = capabilities.grantedBy(engine, image);
@@ -32,7 +35,7 @@ record LabHostCreator(DockerCli docker, DockerEndpoint engine, HostImage images,
         return id;
     }
 
-    /** Lets the holder of a key log in to a container that is there already. */
+    /** Authorizes a public key to log in to an existing container. */
     static void authorize(DockerCli docker, String id, String publicKey) throws RemoteException, InterruptedException {
         docker.need(LabCommands.unpack(id, login(new TarArchive(), publicKey).bytes()));
     }

@@ -3,13 +3,13 @@ package io.skep.drivers.lab;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whose kernel a host runs on. */
+/** The kernel that a lab host runs on. */
 enum LabKernel {
 
-    /** That of the machine on which the containers run: quick, and many fit. */
+    /** The kernel of the machine that runs the containers. Such hosts start quickly and use few resources. */
     SHARED("shared"),
 
-    /** One of its own, user-mode Linux inside its container, with a clock, a disk and network modules of its own. */
+    /** User-mode Linux inside the container, which gives the host its own clock, disk and network modules. */
     OWN("own");
 
     private final String word;
@@ -18,17 +18,17 @@ enum LabKernel {
         this.word = word;
     }
 
-    /** As it is written in {@code kernel = "own"}. */
+    /** Returns the value as written in the configuration, such as {@code own} in {@code kernel = "own"}. */
     String word() {
         return word;
     }
 
-    /** Every word there is. */
+    /** Returns all valid configuration values. */
     static List<String> words() {
         return Arrays.stream(values()).map(LabKernel::word).toList();
     }
 
-    /** By its word; what says nothing is shared. */
+    /** Parses a configuration value. Anything other than {@code own} means {@link #SHARED}. */
     static LabKernel of(String word) {
         return word.equals(OWN.word) ? OWN : SHARED;
     }

@@ -13,18 +13,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be set for a lab host.
+ * The settings of a lab host.
  *
  * @param system {@code debian:bookworm} or {@code debian:trixie}
- * @param withEngine whether a Docker Engine is on it from the start
- * @param kernel whose it runs on
- * @param from how the host image is made: {@code packages} or {@code image}; empty: as this machine can
- * @param memory limit in bytes; of a kernel of its own all it has
- * @param cpus limit, {@code 1.5}
- * @param disk size of {@code /var/lib/docker} in bytes, which is then in memory, or a block device where the kernel is its own
- * @param publish ports of the host published on the engine's machine, {@code 8080:80}
- * @param subnet of the topology's network
- * @param address fixed, of that subnet
+ * @param withEngine whether Docker Engine is preinstalled
+ * @param kernel the kernel that the host runs on
+ * @param from what the host image is built from, {@code packages} or {@code image}; if empty, whichever this machine
+ *     supports
+ * @param memory the memory limit in bytes, or the total memory of a host with its own kernel
+ * @param cpus the CPU limit, such as {@code 1.5}
+ * @param disk the size of {@code /var/lib/docker} in bytes, which is then a tmpfs, or a block device if the host has
+ *     its own kernel
+ * @param publish the ports to publish on the engine's machine, such as {@code 8080:80}
+ * @param subnet the subnet of the topology's network
+ * @param address a fixed address in that subnet
  */
 record LabSettings(
         String system,
@@ -98,7 +100,7 @@ record LabSettings(
                 Values.textOf(settings, "address"));
     }
 
-    /** {@code bookworm}. */
+    /** Returns the Debian suite, such as {@code bookworm}. */
     String suite() {
         return system.substring(system.indexOf(':') + 1);
     }
@@ -110,18 +112,18 @@ record LabSettings(
                     .filter(system -> !system.equals(TRIXIE))
                     .isPresent()) {
                 problems.add(
-                        "A kernel of its own is a package of Debian trixie: write system = \"" + TRIXIE + "\" too.");
+                        "kernel = \"own\" requires Debian trixie, which packages that kernel. Set system = \"" + TRIXIE + "\".");
             }
             if (Values.longOf(settings, "memory").orElse(LEAST_MEMORY) < LEAST_MEMORY) {
-                problems.add("A kernel of its own needs memory = \"256m\" or more.");
+                problems.add("kernel = \"own\" requires memory = \"256m\" or more.");
             }
         }
         if (!(settings.get("address") instanceof Value.Nothing) && settings.get("subnet") instanceof Value.Nothing) {
-            problems.add("A fixed address needs the network's subnet: write subnet = \"10.10.10.0/24\" too.");
+            problems.add("A fixed address requires the network's subnet. Set it, for example subnet = \"10.10.10.0/24\".");
         }
         for (String port : Values.textsOf(settings, "publish_ports")) {
             if (!port.matches("(?:[0-9.]+:)?(?:\\d+:)?\\d+(?:/(?:tcp|udp|sctp))?")) {
-                problems.add("publish_ports: \"" + port + "\" is not a port; one looks like \"8080:80\".");
+                problems.add("publish_ports: \"" + port + "\" is not a valid port mapping. Use a value such as \"8080:80\".");
             }
         }
         return problems;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What the lab can install or start on this machine, with the installation's {@code libexec/lab-setup.sh}. */
+/**
+ * The software that the lab can install or start on this machine, using the installation's {@code
+ * libexec/lab-setup.sh}.
+ */
 enum LabSetup implements LocalSetup {
     INSTALL_ENGINE("engine", "Install Docker Engine (apt-get install docker.io) and start it"),
     START_ENGINE("engine", "Start Docker Engine"),
@@ -37,13 +40,13 @@ enum LabSetup implements LocalSetup {
     @Override
     public void run(Consumer<String> progress) throws InterruptedException {
         Path script = Installation.resolve("libexec/lab-setup.sh")
-                .orElseThrow(() -> new UserError("Only an installed skep can do this: " + description + "."));
+                .orElseThrow(() -> new UserError("This setup step requires an installed skep: " + description + "."));
         List<String> command = List.of("sh", script.toString(), argument);
         try {
             CommandResult output =
                     new LocalProcess(command, Optional.empty(), Optional.empty(), LIMIT, _ -> {}, progress).run();
             if (!output.ok()) {
-                throw new UserError("The lab could not be set up on this machine: " + DockerCli.reason(output));
+                throw new UserError("Cannot set up the lab on this machine: " + DockerCli.reason(output));
             }
         } catch (IOException failed) {
             throw new UserError("Cannot run " + script + ": " + failed.getMessage(), failed);

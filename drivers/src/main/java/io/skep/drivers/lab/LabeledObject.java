@@ -6,10 +6,10 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 import java.util.Optional;
 
-/** A container or network with the marks it bears; a mark that it has not is an empty text. */
+/** A container or network with its ownership labels. A missing label is an empty string. */
 record LabeledObject(String id, String topology, String lineage, String address, String name) {
 
-    /** Reads the lines of {@link LabCommands#containers} or {@link LabCommands#networks}. */
+    /** Parses the output of {@link LabCommands#containers} or {@link LabCommands#networks}. */
     static List<LabeledObject> read(String lines) {
         return lines.lines()
                 .filter(line -> !line.isBlank())
@@ -26,7 +26,10 @@ record LabeledObject(String id, String topology, String lineage, String address,
         return belongsTo(tag.owner()) && address.equals(tag.address().toString());
     }
 
-    /** What its marks say, where it bears those of a host; the host's name is what follows the topology in the container's. */
+    /**
+     * Returns the host tag if this object has a host's labels. The host's name is the part of the container name after
+     * the topology name.
+     */
     Optional<HostTag> hostTag() {
         String prefix = LabContainers.nameable(topology) + "-";
         if (topology.isEmpty() || lineage.isEmpty() || !name.startsWith(prefix)) {
@@ -40,10 +43,10 @@ record LabeledObject(String id, String topology, String lineage, String address,
         }
     }
 
-    /** Whose it seems to be, for people. */
+    /** Describes the apparent owner, as a clause for an error message. */
     String whose() {
         if (topology.isEmpty()) {
-            return "skep did not make it";
+            return "skep did not create it";
         }
         return "it belongs to " + (address.isEmpty() ? "" : address + " of ") + "topology \"" + topology
                 + "\" with lineage " + lineage;

@@ -13,13 +13,15 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * What the lab hosts of one topology share: its network and its login key. They come with the first host and go just
- * before the last one, so that a run killed at any moment leaves a host, or the network with its maker's address, by
- * which they are found again. One for each topology in the process; the state's lock keeps other processes away.
+ * Manages what the lab hosts of one topology share: the network and the SSH key. They are created with the first host
+ * and removed just before the last one. A run that is killed at any moment therefore leaves either a host, or the
+ * network labeled with the address of the host that created it, through which they are found again.
+ *
+ * <p>There is one instance per topology in the process. The state lock excludes other processes.
  */
 final class SharedLabResources {
 
-    /** Makes a host's container; afterwards it is in the list of containers. */
+    /** Creates a host's container, which must appear in the container list when the call returns. */
     interface Arrival {
         String make(String network, String publicKey) throws RemoteException, InterruptedException;
     }
@@ -27,7 +29,7 @@ final class SharedLabResources {
     private final DockerCli docker;
     private final Ownership owner;
     private final LoginKey key;
-    // Shared by all who come or go; alone for the one who removes what is shared.
+    // Adding or removing a host takes the read lock. Removing the shared resources takes the write lock.
     private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock();
     private final Set<String> leaving = new HashSet<>();
     private boolean generated;
@@ -38,17 +40,17 @@ final class SharedLabResources {
         this.key = key;
     }
 
-    /** The name of a topology's network. */
+    /** Returns the name of a topology's network. */
     static String networkName(Ownership owner) {
         return "skep-" + LabContainers.nameable(owner.topology());
     }
 
-    /** Puts a container that has lost its network back on it. */
+    /** Reconnects a container that was disconnected from the network. */
     void rejoin(HostTag tag, Optional<String> subnet, String id) throws RemoteException, InterruptedException {
         docker.need(LabCommands.connect(network(tag, subnet), id));
     }
 
-    /** Makes what is shared where it is missing, then the container; gives the container's id. */
+    /** Creates any missing shared resources, then the container. Returns the container's ID. */
     String arrive(HostTag tag, Optional<String> subnet, Arrival arrival) throws RemoteException, InterruptedException {
         gate.readLock().lockInterruptibly();
         try {
@@ -58,18 +60,18 @@ final class SharedLabResources {
         }
     }
 
-    /** The public line of the login key, made now where there is none. */
+    /** Returns the public SSH key, and generates the key pair if it does not exist. */
     synchronized String publicKey() {
         generated |= !key.exists();
         return key.ensure();
     }
 
-    /** Whether existing hosts cannot know the SSH key, because it is missing or this process generated it. */
+    /** Returns whether existing hosts cannot know the SSH key, because it is missing or this process generated it. */
     synchronized boolean keyIsNew() {
         return generated || !key.exists();
     }
 
-    // Docker lets two networks of one name be made by two who ask at once.
+    // Synchronized because concurrent requests can make Docker create two networks with the same name.
     private synchronized String network(HostTag tag, Optional<String> subnet)
             throws RemoteException, InterruptedException {
         Optional<LabeledObject> there = find();
@@ -80,34 +82,33 @@ final class SharedLabResources {
         if (subnet.isPresent()) {
             String has = docker.need(LabCommands.subnet(id));
             if (!has.equals(subnet.get())) {
-                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet " + has
-                        + ", not " + subnet.get() + " as " + tag.address()
-                        + " wants; give all its lab hosts the same subnet.");
+                throw new UserError("The network of topology \"" + owner.topology() + "\" has the subnet " + has + ", but " + tag.address() + " is configured with " + subnet.get() + ". Use the same subnet for all lab hosts of the topology.");
             }
         }
         return id;
     }
 
-    /** The topology's network, where there is one; a foreign one of its name is refused. */
+    /**
+     * Returns the topology's network if it exists. Throws {@link ForeignHost} if a network with another owner has its
+     * name.
+     */
     Optional<LabeledObject> find() throws RemoteException, InterruptedException {
         Optional<LabeledObject> network = named();
         if (network.isPresent() && !network.get().belongsTo(owner)) {
-            throw new ForeignHost("There is a network " + networkName(owner) + " already, and "
-                    + network.get().whose()
-                    + "; remove it, or name this topology otherwise with skep { name = \"...\" }.");
+            throw new ForeignHost("A network named " + networkName(owner) + " already exists, and " + network.get().whose() + ". Remove it, or rename this topology with skep { name = \"...\" }.");
         }
         return network;
     }
 
     private Optional<LabeledObject> named() throws RemoteException, InterruptedException {
         String name = networkName(owner);
-        // The engine's filter also gives names that only contain this one.
+        // The engine's name filter also matches substrings.
         return LabeledObject.read(docker.need(LabCommands.networks(name))).stream()
                 .filter(network -> network.name().equals(name))
                 .findFirst();
     }
 
-    /** Removes a container, and before the last one what is shared. */
+    /** Removes a container. If it is the last one, removes the shared resources first. */
     void leave(String id) throws RemoteException, InterruptedException {
         gate.readLock().lockInterruptibly();
         try {
@@ -122,7 +123,7 @@ final class SharedLabResources {
         leaveLast(id);
     }
 
-    /** Removes what is shared where no host is left. */
+    /** Removes the shared resources if no host remains. */
     void tidy() throws RemoteException, InterruptedException {
         gate.writeLock().lockInterruptibly();
         try {
@@ -137,7 +138,7 @@ final class SharedLabResources {
     private void leaveLast(String id) throws RemoteException, InterruptedException {
         gate.writeLock().lockInterruptibly();
         try {
-            // Another host may have come while this one waited for its turn.
+            // Another host may have been created while this thread waited for the lock.
             if (hosts().stream().allMatch(host -> host.id().equals(id))) {
                 removeShared(Optional.of(id));
             }

@@ -4,8 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A small tar archive in memory (POSIX.1-1988 ustar headers), all of it owned by root: how files reach a container
- * without lying on a disk or standing in a command.
+ * Builds a small in-memory tar archive (POSIX.1-1988 ustar) whose entries are owned by root. It gets files into a
+ * container without writing them to disk or putting them on a command line.
  */
 final class TarArchive {
 
@@ -13,13 +13,12 @@ final class TarArchive {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    /** Adds a folder; {@code path} without a slash at its end. */
+    /** Adds a directory. {@code path} must not end with a slash. */
     TarArchive folder(String path, int mode) {
         header(path + "/", mode, 0, '5');
         return this;
     }
 
-    /** Adds a file. */
     TarArchive file(String path, int mode, byte[] content) {
         header(path, mode, content.length, '0');
         out.writeBytes(content);
@@ -27,7 +26,7 @@ final class TarArchive {
         return this;
     }
 
-    /** The archive. */
+    /** Returns the finished archive. */
     byte[] bytes() {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         whole.writeBytes(out.toByteArray());

@@ -1,4 +1,7 @@
-/** Driver {@code lab}: hosts are containers with systemd and sshd on a Docker Engine, driven through the docker command. */
+/**
+ * The {@code lab} driver. Its hosts are containers that run systemd and sshd on a Docker Engine, managed through the
+ * docker CLI.
+ */
 @NullMarked
 package io.skep.drivers.lab;
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Learns the SSH host key of a machine when it is first reached: no plugin can tell it. */
+/** Fetches a machine's SSH host key on first contact, because plugins do not report it. */
 interface HostKeyScanner {
 
-    /** Asks until the machine has started, for ten minutes. */
+    /** Polls with ssh-keyscan for up to ten minutes while the machine boots. */
     HostKeyScanner REAL = (address, port) -> await(address, port, Duration.ofMinutes(10));
 
-    /** The public key, {@code ssh-ed25519 AAAA...}. */
+    /** Returns the public host key, such as {@code ssh-ed25519 AAAA...}. */
     String learn(String address, int port) throws RemoteException, InterruptedException;
 
     private static String await(String address, int port, Duration limit) throws RemoteException, InterruptedException {
@@ -28,15 +28,14 @@ interface HostKeyScanner {
             }
             if (System.nanoTime() > end) {
                 throw new RemoteException(
-                        "No SSH server answered at " + address + ":" + port + " within " + limit.toMinutes()
-                                + " minutes; may this computer reach that port?",
+                        "No SSH server responded at " + address + ":" + port + " within " + limit.toMinutes() + " minutes. Check that this computer can reach that port.",
                         false);
             }
             Thread.sleep(1000);
         }
     }
 
-    /** The key that OpenSSH likes most among the lines of ssh-keyscan. */
+    /** Returns the key of the type that OpenSSH prefers from the output of ssh-keyscan. */
     static Optional<String> best(String said) {
         return Stream.of(" ssh-ed25519 ", " ecdsa-sha2-nistp256 ", " ssh-rsa ")
                 .flatMap(type -> said.lines()
@@ -49,8 +48,7 @@ interface HostKeyScanner {
         try {
             return LocalProcess.quiet(words, Duration.ofMinutes(1)).run().out();
         } catch (IOException missing) {
-            throw new UserError("ssh-keyscan cannot be started (" + missing.getMessage()
-                    + "); install it with: apt-get install openssh-client");
+            throw new UserError("Cannot run ssh-keyscan (" + missing.getMessage() + "). To install it, run: apt-get install openssh-client");
         }
     }
 }

@@ -13,15 +13,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The folders of all machines of a user, whatever topology they belong to.
+ * The directories of all of a user's plugin-managed machines, across all topologies.
  *
- * @param store what plugins call the storage path; they expect machines in its folder {@code machines}
+ * @param store the storage path, as plugins call it; they expect machines in its {@code machines} subdirectory
  */
 record MachineDirectories(Path store) {
 
     private static final int LONGEST = 63;
 
-    /** Where a host's folder is; its name is the machine's, so it may be a name in a network. */
+    /**
+     * Returns the path of a host's directory. The directory name is also the machine's name, so it must be a valid host
+     * name.
+     */
     Path of(HostTag tag) {
         String name = (tag.owner().topology() + "-" + tag.name())
                 .replaceAll("[^A-Za-z0-9]+", "-")
@@ -34,15 +37,16 @@ record MachineDirectories(Path store) {
     }
 
     /**
-     * A host's folder, empty where its machine was removed; refuses one that is not the host's. Where there is none, its machine may have been
-     * made on another computer: {@link DriverUnavailableException}.
+     * Returns a host's directory, or empty if its machine was removed.
+     *
+     * @throws ForeignHost if the directory belongs to something else
+     * @throws DriverUnavailableException if the directory does not exist, because the machine may have been created on
+     *     another computer
      */
     Optional<MachineDirectory> find(HostTag tag) throws DriverUnavailableException {
         Path path = of(tag);
         if (!Files.exists(path)) {
-            throw new DriverUnavailableException("Nothing on this computer tells of a machine " + path.getFileName()
-                    + ". What plugins know of machines stays where these were made: copy the folder " + path
-                    + " from there");
+            throw new DriverUnavailableException("This computer has no data for machine " + path.getFileName() + ". Plugins keep their data on the computer that created the machine, so copy the directory " + path + " from there");
         }
         if (MachineDirectory.isEmpty(path)) {
             return Optional.empty();
@@ -52,28 +56,24 @@ record MachineDirectories(Path store) {
         if (its.equals(Optional.of(tag))) {
             return Optional.of(folder);
         }
-        String whose = its.map(other -> "it belongs to " + other.address() + " of topology \""
-                        + other.owner().topology() + "\" with lineage "
-                        + other.owner().lineage()
-                        + ". Nothing else leads to the machine behind it: take that down first (skep orphans), or name")
-                .orElse("skep did not make it. Remove it, or name");
-        throw new ForeignHost("There is a folder " + path + " already, and " + whose
-                + " this topology otherwise with skep { name = \"...\" }.");
+        String whose = its.map(other -> "it belongs to " + other.address() + " of topology \"" + other.owner().topology() + "\" with lineage " + other.owner().lineage() + ". It is the only record of that machine. Destroy the machine first (see `skep orphans`), or")
+                .orElse("skep did not create it. Remove it, or");
+        throw new ForeignHost("The directory " + path + " already exists, and " + whose + " rename this topology with skep { name = \"...\" }.");
     }
 
-    /** Makes a host's folder where there is none: while that is empty, it is known that there is no machine. */
+    /** Creates a host's directory if it does not exist. An empty directory records that there is no machine. */
     void begin(HostTag tag) {
         Path path = of(tag);
         try {
-            // Plugins write what they like beside their keys.
+            // Restrict the directory to its owner, because plugins write arbitrary files there next to their keys.
             Files.createDirectories(
                     path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (IOException failed) {
-            throw new UserError("Cannot make " + path + ": " + failed.getMessage(), failed);
+            throw new UserError("Cannot create " + path + ": " + failed.getMessage(), failed);
         }
     }
 
-    /** Those of all machines that are there. */
+    /** Returns the directories of all existing machines. */
     List<MachineDirectory> all() {
         return MachineDirectory.in(store.resolve("machines"));
     }

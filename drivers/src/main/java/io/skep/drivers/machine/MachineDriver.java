@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Hosts are machines that a plugin of Docker Machine makes. Only the plugin's own record leads back to a machine, so it is written down before
- * the machine is made, and again each time it grows.
+ * The {@code machine} driver, whose hosts are created by Docker Machine plugins. The plugin's own config is the only
+ * way to find a machine again, so it is saved before the machine is created and whenever it changes.
  */
 public final class MachineDriver implements Driver, PowerControl {
 
@@ -33,7 +33,10 @@ public final class MachineDriver implements Driver, PowerControl {
     private final MachineDirectories folders;
     private final Map<String, List<PluginFlag>> flags = new ConcurrentHashMap<>();
 
-    /** The driver with the plugins on the PATH; what they know of machines is kept in {@code ~/.local/share/skep/machine}. */
+    /**
+     * Creates a driver that uses the plugins on the PATH and stores their machine data in {@code
+     * ~/.local/share/skep/machine}.
+     */
     public MachineDriver() {
         this(
                 new PluginPrograms(System.getenv().getOrDefault("PATH", "")),
@@ -59,7 +62,10 @@ public final class MachineDriver implements Driver, PowerControl {
         return MachineSettings.SCHEMA;
     }
 
-    /** Where the plugin is not installed, apply misses it: whoever only reads the topology needs none. */
+    /**
+     * Validates the options against the plugin's flags. A missing plugin is reported only by apply, because reading the
+     * topology must not require it.
+     */
     @Override
     public List<String> problems(Entries written) {
         MachineSettings settings = new MachineSettings(written);
@@ -70,7 +76,7 @@ public final class MachineDriver implements Driver, PowerControl {
             return List.of(broken.getMessage() + ".");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return List.of("skep was stopped while it asked the plugin for its options.");
+            return List.of("skep was interrupted while it queried the plugin for its options.");
         }
     }
 
@@ -136,7 +142,7 @@ public final class MachineDriver implements Driver, PowerControl {
         MachineDirectory folder = folders.find(tag)
                 .filter(MachineMetadata::made)
                 .orElseThrow(() -> new RemoteException(
-                        "The machine of host " + tag.name() + " was never finished; skep apply makes it anew", false));
+                        "The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.", false));
         switch (wanted) {
             case OFF, KILLED, SAVED -> machine(site, folder).down();
             case ON -> machine(site, folder).up();
@@ -159,7 +165,7 @@ public final class MachineDriver implements Driver, PowerControl {
                 machine(site, folder.get()).remove();
             }
         } catch (ForeignHost others) {
-            // Ours is not there, then.
+            // The directory belongs to something else, so this host does not exist.
         }
     }
 }

@@ -3,25 +3,28 @@ package io.skep.drivers.machine;
 import io.skep.drivers.vm.MachineDirectory;
 import io.skep.plans.text.value.Values;
 
-/** What is written in a machine's folder beside whose it is. Its plugin keeps files there too. */
+/**
+ * The keys that the machine driver stores in a machine's directory in addition to its owner. The plugin keeps its own
+ * files there too.
+ */
 final class MachineMetadata {
 
     static final String PLUGIN = "plugin";
 
-    /** What the plugin knows, in its own words; it holds secrets. */
+    /** The plugin's config for the machine, in the plugin's own format. It contains secrets. */
     static final String CONFIG = "config";
 
-    /** The process that makes the machine. */
+    /** The plugin process that is creating the machine. */
     static final String PROCESS = "process";
 
-    /** Written when the plugin has done its part: a machine without it is removed and made anew. */
+    /** Set when the plugin has finished creating the machine. A machine without it is removed and recreated. */
     static final String MADE = "made";
 
     static final String HOST_KEY = "host_key";
 
     private MachineMetadata() {}
 
-    /** Whether the machine is whole. */
+    /** Returns whether the machine was fully created. */
     static boolean made(MachineDirectory folder) {
         return Values.boolOf(folder.marks(), MADE).orElse(false);
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What may be written in {@code driver "machine" {}}, by what it means. */
+/** Typed access to the settings of a {@code driver "machine" {}} block. */
 record MachineSettings(Entries written) {
 
     static final String PLUGIN = "plugin";
@@ -31,7 +31,7 @@ record MachineSettings(Entries written) {
                             "The plugin's docker-machine create flags, such as { linode-region = \"eu-west\" }.")
                     .replacing());
 
-    /** What Docker Machine tells every plugin besides its own flags; some look for these. */
+    /** The flags that Docker Machine passes to every plugin in addition to the plugin's own. Some plugins read them. */
     private static final List<PluginFlag> SHARED = List.of(
             shared("engine-install-url", PluginFlag.Kind.TEXT, Values.text("https://get.docker.com")),
             shared("swarm-master", PluginFlag.Kind.TRUTH, Values.bool(false)),
@@ -50,7 +50,10 @@ record MachineSettings(Entries written) {
         return Values.entriesOf(written, OPTIONS);
     }
 
-    /** What does not fit the flags of the plugin, as whole sentences. Secrets and what is not known yet are left to apply. */
+    /**
+     * Validates the options against the plugin's flags and returns each problem as a full sentence. Secrets and unknown
+     * values are checked during apply.
+     */
     List<String> problems(List<PluginFlag> flags) {
         List<String> problems = new ArrayList<>();
         options().entries().forEach((name, value) -> {
@@ -65,13 +68,16 @@ record MachineSettings(Entries written) {
             } else if (!OpaqueValues.hasLater(value)
                     && flag.get().read(Values.revealed(value)).isEmpty()) {
                 problems.add(
-                        "The option \"" + name + "\" is " + flag.get().kind().words() + ".");
+                        "The option \"" + name + "\" must be " + flag.get().kind().words() + ".");
             }
         });
         return problems;
     }
 
-    /** All that the plugin is told: what is written, else what the environment says, else what it is usually. */
+    /**
+     * Returns the value of every flag to send to the plugin: the configured value, else the environment's, else the
+     * default.
+     */
     Entries sent(List<PluginFlag> flags, Map<String, String> environment) {
         TreeMap<String, Value> sent = new TreeMap<>();
         SHARED.forEach(flag -> sent.put(flag.name(), flag.sent(flag.usual())));

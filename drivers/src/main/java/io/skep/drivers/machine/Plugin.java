@@ -6,39 +6,42 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A driver of Docker Machine at work on one machine. Its failures are {@link RemoteException}s in its own words. */
+/**
+ * A running Docker Machine driver plugin that manages one machine. Failures are thrown as {@link RemoteException}s that
+ * carry the plugin's message.
+ */
 public interface Plugin extends AutoCloseable {
 
-    /** What it can be told when a machine is made. */
+    /** Returns the flags that the plugin accepts when it creates a machine. */
     List<PluginFlag> flags() throws RemoteException;
 
-    /** Gives it all that it knew of a machine: JSON that only it understands. */
+    /** Restores the plugin's config for a machine. The config is JSON that only the plugin understands. */
     void load(String config) throws RemoteException;
 
-    /** What it knows of the machine now. */
+    /** Returns the plugin's current config for the machine. */
     String config() throws RemoteException;
 
-    /** Tells it how the machine is to be. */
+    /** Sets the options for the machine to create. */
     void configure(Entries options) throws RemoteException;
 
-    /** Lets it look whether the machine can be made. */
+    /** Runs the plugin's pre-create check. */
     void check() throws RemoteException;
 
-    /** Makes the machine. {@code learned} is told each time the plugin knows more of it, as another thread. */
+    /** Creates the machine. {@code configListener} is called on another thread whenever the plugin's config changes. */
     void create(Consumer<String> learned) throws RemoteException;
 
     /**
-     * The same for who wants the whole machine or none. Nobody knows better than the plugin at this moment what a failure left over, so that is removed at
-     * once.
+     * Creates the machine, and removes it immediately if creation fails. At that moment the plugin knows best what the
+     * failure left behind.
      *
-     * @param removed run when nothing is left of it
+     * @param removed runs once the incomplete machine has been removed
      */
     default void createOrRemove(Consumer<String> learned, Runnable removed) throws RemoteException {
         try {
             create(learned);
         } catch (RemoteException failed) {
             try {
-                // It may not be able to remove the machine now, and has told of it a second ago at best.
+                // Save the config first: the removal may fail, and the last saved config can be a second old or more.
                 learned.accept(config());
                 remove();
                 removed.run();
@@ -51,36 +54,39 @@ public interface Plugin extends AutoCloseable {
 
     void start() throws RemoteException;
 
-    /** Shuts the machine down. */
+    /** Shuts the machine down gracefully. */
     void stop() throws RemoteException;
 
-    /** Takes the power away. */
+    /** Powers the machine off immediately. */
     void kill() throws RemoteException;
 
-    /** Starts a machine anew that runs. */
+    /** Restarts a running machine. */
     void restart() throws RemoteException;
 
     void remove() throws RemoteException;
 
     Power power() throws RemoteException;
 
-    /** How the machine is reached while it runs. */
+    /** Returns the SSH connection details of the running machine. */
     Login login() throws RemoteException;
 
-    /** Where its engine listens, {@code tcp://192.0.2.1:2376}; empty for a machine that does not run. */
+    /**
+     * Returns the URL of the machine's engine, such as {@code tcp://192.0.2.1:2376}, or an empty string if the machine
+     * is not running.
+     */
     String url() throws RemoteException;
 
-    /** The machine's address. */
+    /** Returns the machine's IP address. */
     String address() throws RemoteException;
 
-    /** What tells this process from all others, for {@link Plugins#ended}. */
+    /** Returns values that uniquely identify the plugin process, for {@link Plugins#ended}. */
     Entries process();
 
-    /** Ends the process, not the machine. */
+    /** Terminates the plugin process. The machine is not affected. */
     @Override
     void close();
 
-    /** A machine's states, with the numbers that plugins have for them. */
+    /** The states of a machine, with their numbers in the plugin protocol. */
     enum Power {
         UNKNOWN(0),
         RUNNING(1),
@@ -107,9 +113,9 @@ public interface Plugin extends AutoCloseable {
     }
 
     /**
-     * How a machine is reached.
+     * The SSH connection details of a machine.
      *
-     * @param key the private key file; empty where an SSH agent has it
+     * @param key the private key file; empty if an SSH agent holds the key
      */
     record Login(String address, int port, String user, String key) {}
 }

@@ -1,6 +1,6 @@
 package io.skep.drivers.machine;
 
-/** A plugin did not do what it was asked for. */
+/** Thrown when a plugin answers a call with an error. */
 final class PluginException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ final class PluginException extends Exception {
         this.words = words;
     }
 
-    /** The plugin's own words. */
+    /** Returns the plugin's error message. */
     String words() {
         return words;
     }

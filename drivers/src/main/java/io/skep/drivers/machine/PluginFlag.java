@@ -14,18 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Something a plugin can be told, known to Docker Machine's users as {@code --name}.
+ * An option of a plugin, which Docker Machine users know as {@code --name}.
  *
- * @param variables of the environment that it is taken from where it is not written; the first that is set counts
- * @param usual what it is otherwise
- * @param usage what the plugin says of it
+ * @param variables the environment variables that supply the value if it is not configured; the first one that is set
+ *     wins
+ * @param usual the default value
+ * @param usage the plugin's help text
  */
 public record PluginFlag(String name, Kind kind, List<String> variables, Value usual, String usage) {
     public PluginFlag {
         variables = List.copyOf(variables);
     }
 
-    /** What it holds; {@code type} is Go's word. */
+    /** The type of a flag's value. {@code goType} is the name of the type in Go. */
     public enum Kind {
         TEXT("string", "a string"),
         WHOLE("int", "a whole number"),
@@ -45,7 +46,10 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
         }
     }
 
-    /** Reads what a plugin says of one of its flags; empty for a kind that Docker Machine does not know either. */
+    /**
+     * Parses a plugin's description of a flag. Returns empty for a flag type that Docker Machine does not support
+     * either.
+     */
     static Optional<PluginFlag> of(Value sent) {
         GobInterfaceValue named = GobInterfaceValue.of(sent);
         Entries fields = (Entries) named.value();
@@ -77,7 +81,7 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
         };
     }
 
-    /** What was written, as this flag holds it; empty where it does not fit. */
+    /** Converts a configured value to this flag's type. Returns empty if it cannot be converted. */
     public Optional<Value> read(Value written) {
         return switch (kind) {
             case TEXT -> text(written);
@@ -119,7 +123,7 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
         };
     }
 
-    /** What the environment says; a list has commas. */
+    /** Returns the flag's value from the environment. A list is comma-separated. */
     public Optional<Value> from(Map<String, String> environment) {
         return variables.stream()
                 .map(variable -> environment.getOrDefault(variable, ""))
@@ -131,7 +135,7 @@ public record PluginFlag(String name, Kind kind, List<String> variables, Value u
                                 : Values.text(text)));
     }
 
-    /** A value of this flag as it is sent. */
+    /** Encodes a value of this flag for sending to the plugin. */
     public Value sent(Value value) {
         return new GobInterfaceValue(kind.type, value).toEntries();
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Speaks to a plugin every second, as one that hears nothing for ten seconds ends itself, and passes on what it says. Has a connection and a
- * thread of its own, as a call that makes a machine takes minutes.
+ * Sends a heartbeat to a plugin every second and forwards the plugin's output. A plugin exits after ten seconds without
+ * a heartbeat. This class uses its own connection and thread, because the call that creates a machine takes minutes.
  */
 final class PluginHeartbeat implements AutoCloseable {
 
@@ -26,7 +26,10 @@ final class PluginHeartbeat implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("plugin " + name).start(this::beat);
     }
 
-    /** From now on tells somebody what the plugin knows of its machine, each time that has changed; and nobody else once this returns. */
+    /**
+     * Sets or clears the listener that receives the plugin's config whenever it changes. The previous listener is not
+     * called after this returns.
+     */
     synchronized void tell(Optional<Consumer<String>> learned) {
         learning = learned;
     }
@@ -40,7 +43,8 @@ final class PluginHeartbeat implements AutoCloseable {
                 Thread.sleep(1000);
             }
         } catch (InterruptedException | IOException | PluginException over) {
-            // Closed, or the plugin ended: whoever waits for its work is told by that call.
+            // This object was closed or the plugin exited. A caller that is waiting for the plugin gets the error from
+            // its own call.
         }
     }
 
@@ -52,19 +56,23 @@ final class PluginHeartbeat implements AutoCloseable {
                     learning.get().accept(config);
                     known = config;
                 } catch (UncheckedIOException notWritten) {
-                    // Tried again in a second; and at the end, whoever waits for the machine writes it and fails.
+                    // Retried in a second. The caller that waits for the machine also saves the config at the end, and
+                    // fails if it cannot.
                 }
             }
         }
     }
 
-    /** One thread at a time: whoever closes this waits until the words that the other has taken are passed on. */
+    /**
+     * Forwards new output. Synchronized so that {@link #close} waits until the heartbeat thread has forwarded the lines
+     * that it has read.
+     */
     private synchronized void passOn() throws IOException {
         List<String> more = said.next();
         more.forEach(lines);
     }
 
-    /** Ends the thread, after the last words of the plugin were passed on. */
+    /** Stops the heartbeat thread and forwards the plugin's remaining output. */
     @Override
     public void close() {
         thread.interrupt();
@@ -72,7 +80,7 @@ final class PluginHeartbeat implements AutoCloseable {
             connection.close();
             passOn();
         } catch (IOException gone) {
-            // Nothing more is to be heard.
+            // There is no more output to forward.
         }
     }
 }

@@ -10,14 +10,17 @@ import io.skep.plans.text.value.Values;
 import java.util.Map;
 
 /**
- * How a machine is made.
+ * Creates a machine through a plugin.
  *
  * @param plugin the plugin's name
- * @param options all that it is told
+ * @param options the value of every flag to send to the plugin
  */
 record PluginMachineCreator(Plugins plugins, MachineDirectories folders, String plugin, Entries options) {
 
-    /** Makes it and gives its folder. What its plugin knows of it is written down before, and again each time that grows. */
+    /**
+     * Creates the machine and returns its directory. The plugin's config is saved before creation starts and whenever
+     * it changes.
+     */
     MachineDirectory make(Site site, HostTag tag) throws RemoteException, InterruptedException {
         MachineDirectory folder =
                 MachineDirectory.make(folders.of(tag), tag, Entries.NONE.with(MachineMetadata.PLUGIN, Values.text(plugin)));

@@ -14,12 +14,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is done with a machine that a plugin made, or was making. */
+/** Operations on a machine that a plugin created or started to create. */
 record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, MachineDirectory folder) {
 
     private static final int PATIENCE = 600;
 
-    /** The machine as it is. */
+    /** Returns the machine's current state. */
     Found found() throws RemoteException, InterruptedException {
         if (!MachineMetadata.made(folder)) {
             return seen(Optional.empty());
@@ -29,7 +29,10 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
         }
     }
 
-    /** The same for a list, in which one whose plugin fails must not hide the others: it is there and cannot be reached. */
+    /**
+     * Returns the machine's state for a listing. If its plugin fails, the machine is reported as existing but
+     * unreachable, so that it does not hide the others.
+     */
     Found listed() throws InterruptedException {
         try {
             return found();
@@ -69,7 +72,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
         }
     }
 
-    /** Starts it where it does not run, waits until one can log in, and learns its host key the first time. */
+    /** Starts the machine if it is not running and waits for SSH. Stores the host key on the first start. */
     Found up() throws RemoteException, InterruptedException {
         try (Plugin plugin = loaded()) {
             Found now = found(plugin);
@@ -92,17 +95,17 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
         if (power != Power.RUNNING && power != Power.STARTING) {
             plugin.start();
         }
-        await(plugin, Power.RUNNING, "does not run ten minutes after its start");
+        await(plugin, Power.RUNNING, "is still not running ten minutes after it was started");
     }
 
-    /** Shuts it down where it is not off, and returns when it is. */
+    /** Shuts the machine down if necessary and waits until it has stopped. */
     void down() throws RemoteException, InterruptedException {
         try (Plugin plugin = loaded()) {
             Power power = plugin.power();
             if (power != Power.STOPPED && power != Power.STOPPING) {
                 plugin.stop();
             }
-            await(plugin, Power.STOPPED, "is not off ten minutes after it was told to stop");
+            await(plugin, Power.STOPPED, "has still not stopped ten minutes after the stop request");
         }
     }
 
@@ -110,13 +113,13 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
         for (int tries = 0; plugin.power() != wanted; tries++) {
             if (tries == PATIENCE) {
                 throw new RemoteException(
-                        "The machine " + folder.name() + " " + late + "; its plugin says: " + plugin.power(), false);
+                        "The machine " + folder.name() + " " + late + ". Its plugin reports the state " + plugin.power(), false);
             }
             Thread.sleep(1000);
         }
     }
 
-    /** Removes it and all that is written of it. */
+    /** Removes the machine and its stored data. */
     void remove() throws RemoteException, InterruptedException {
         if (!folder.mark(MachineMetadata.CONFIG).isEmpty()) {
             new PluginManagedMachine(plugins, keys, site, settled()).removeByPlugin();
@@ -124,7 +127,10 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
         folder.empty();
     }
 
-    /** The record with the last words of a plugin that a killed run left at work; from now on the machine is not whole. */
+    /**
+     * Marks the machine as incomplete and returns the updated directory. If a killed run left its plugin running,
+     * terminates the plugin and saves its final config.
+     */
     private MachineDirectory settled() throws InterruptedException {
         Entries more = Entries.of(Map.of(MachineMetadata.MADE, Values.bool(false), MachineMetadata.PROCESS, Entries.NONE));
         Entries process = Values.entriesOf(folder.marks(), MachineMetadata.PROCESS);
@@ -133,9 +139,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
             if (last.isPresent()) {
                 more = more.with(MachineMetadata.CONFIG, Values.text(last.get()));
             } else {
-                site.say("The machine " + folder.name()
-                        + " was being made when its plugin ended. What it told is removed now;"
-                        + " please look whether the cloud has another one of that name.");
+                site.say("The plugin exited while it was creating the machine " + folder.name() + ". skep is removing what the plugin had reported." + " Check whether the cloud still has another machine with that name.");
             }
         }
         return folder.marked(more);
@@ -146,8 +150,7 @@ record PluginManagedMachine(Plugins plugins, HostKeyScanner keys, Site site, Mac
             plugin.remove();
         } catch (RemoteException refused) {
             throw new RemoteException(
-                    refused.getMessage() + ". If nothing is left of the machine " + folder.name()
-                            + ", empty the folder " + folder.path(),
+                    refused.getMessage() + ". If the machine " + folder.name() + " no longer exists, empty the directory " + folder.path(),
                     refused.retryable(),
                     refused);
         }

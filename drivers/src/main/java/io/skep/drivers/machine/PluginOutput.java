@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a plugin says, in a temporary folder. Files, not pipes: a plugin that outlives a killed skep must not end on the next word it says, so that
- * the next run can ask it what it made.
+ * The output of a plugin process, in a temporary directory. It goes to files rather than pipes, so that a plugin that
+ * outlives a killed skep does not die on its next write. The next run can then ask it what it created.
  */
 final class PluginOutput {
 
@@ -27,17 +27,19 @@ final class PluginOutput {
         return said;
     }
 
-    /** Its standard output: where it listens, then words for people. */
+    /**
+     * Returns the file for standard output, which holds the plugin's listen address followed by messages for the user.
+     */
     Path toPeople() {
         return folder.resolve("out");
     }
 
-    /** Its error output: words for who looks for a fault. */
+    /** Returns the file for standard error, which holds debug output. */
     Path toDevelopers() {
         return folder.resolve("log");
     }
 
-    /** The whole lines for people that came since the last call. */
+    /** Returns the complete lines written to standard output since the last call. */
     synchronized List<String> next() throws IOException {
         try (RandomAccessFile content = new RandomAccessFile(toPeople().toFile(), "r")) {
             content.seek(read);
@@ -52,7 +54,7 @@ final class PluginOutput {
         }
     }
 
-    /** The last line for developers; empty where there is none. */
+    /** Returns the last non-blank line of standard error, or an empty string. */
     String lastWords() throws IOException {
         try (Stream<String> lines = Files.lines(toDevelopers(), StandardCharsets.ISO_8859_1)) {
             return lines.filter(line -> !line.isBlank())

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The process of a plugin, as it is written down before it makes a machine, so that the run after a killed one finds it.
+ * Identifies a plugin process. It is saved before the plugin creates a machine, so that the run after a killed one can
+ * find the process.
  *
- * @param started when, as a process id may be given again
- * @param address where it listens
+ * @param started the start time, which is needed because process IDs are reused
+ * @param address the address that the plugin listens on
  */
 record PluginProcessRecord(long pid, String started, String address) {
 
@@ -33,8 +34,8 @@ record PluginProcessRecord(long pid, String started, String address) {
     }
 
     /**
-     * Waits until it ends where it still runs, which it does soon after nobody calls for it, and gives what it knew of its machine at last: a cloud
-     * may be answering it only now.
+     * Waits for the process to exit, which it does soon after heartbeats stop, and kills it if it does not. Returns the
+     * last config that it reported, because the cloud may only now be answering its request.
      */
     Optional<String> end() throws InterruptedException {
         Optional<ProcessHandle> left =

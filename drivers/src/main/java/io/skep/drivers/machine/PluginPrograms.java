@@ -15,10 +15,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Plugins are programs {@code docker-machine-driver-NAME}; those that Docker Machine brings are in {@code docker-machine} itself, unless that is
- * skep under its name.
+ * Runs plugins from executables named {@code docker-machine-driver-NAME}. Docker Machine's core drivers are also found
+ * in the {@code docker-machine} executable, unless that is a link to skep.
  *
- * @param path the folders in which programs are searched, as PATH has them; every start of skep makes one of these, so it is read late
+ * @param path the directories to search, in PATH format. It is parsed lazily, because every start of skep creates an
+ *     instance.
  */
 record PluginPrograms(String path) implements Plugins {
 
@@ -68,14 +69,12 @@ record PluginPrograms(String path) implements Plugins {
     public Plugin start(String name, Consumer<String> lines) throws RemoteException, InterruptedException {
         Path program = program(name)
                 .orElseThrow(() -> new RemoteException(
-                        "There is no docker-machine-driver-" + name + " on the PATH"
-                                + (BROUGHT.contains(name) ? ", and no docker-machine, which holds it too" : "")
-                                + "; install it",
+                        "Cannot find docker-machine-driver-" + name + " on the PATH" + (BROUGHT.contains(name) ? ", or docker-machine, which includes this plugin" : "") + ". Install the plugin",
                         false));
         try {
             PluginOutput said = PluginOutput.nothing();
-            // A first Ctrl-C lets running steps finish, and it reaches every process in front of the terminal; Go keeps
-            // an ignored signal ignored.
+            // Ignore SIGINT in the plugin. The first Ctrl-C lets running steps finish, but it reaches every process in
+            // the foreground group. Go keeps an ignored signal ignored.
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "trap '' INT; exec \"$0\"", program.toString())
                     .redirectOutput(said.toPeople().toFile())
                     .redirectError(said.toDevelopers().toFile());
@@ -89,7 +88,7 @@ record PluginPrograms(String path) implements Plugins {
                 throw failed;
             }
         } catch (IOException failed) {
-            String why = "The plugin " + name + " (" + program + ") does not work: " + failed.getMessage();
+            String why = "Cannot start the plugin " + name + " (" + program + "): " + failed.getMessage();
             throw new RemoteException(why, false, failed);
         }
     }
@@ -100,17 +99,17 @@ record PluginPrograms(String path) implements Plugins {
             boolean alive = process.isAlive();
             List<String> lines = said.next();
             if (!lines.isEmpty() && !lines.getFirst().strip().matches(ADDRESS)) {
-                throw new IOException("it is no plugin, as its first words are: " + lines.getFirst());
+                throw new IOException("it is not a Docker Machine plugin. Its first line of output is: " + lines.getFirst());
             }
             if (!lines.isEmpty()) {
                 return lines.getFirst().strip();
             }
             if (!alive) {
-                throw new IOException("it ended at once, and its last words were: " + said.lastWords());
+                throw new IOException("it exited immediately. Its last error output was: " + said.lastWords());
             }
             Thread.sleep(10);
         }
-        throw new IOException("it did not say where it listens within " + START.toSeconds() + " seconds");
+        throw new IOException("it did not print its listen address within " + START.toSeconds() + " seconds");
     }
 
     @Override

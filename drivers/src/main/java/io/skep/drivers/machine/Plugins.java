@@ -5,33 +5,36 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Starts plugins. The driver {@code machine} and Docker Machine's own commands are served by them alike. */
+/**
+ * Finds and starts Docker Machine plugins, for both the {@code machine} driver and the {@code skep machine} commands.
+ */
 public interface Plugins {
 
     /**
-     * Those that are installed: programs {@code docker-machine-driver-NAME}, and the ones within {@code docker-machine}.
+     * Returns the installed plugins: executables named {@code docker-machine-driver-NAME}, and the drivers built into
+     * {@code docker-machine}.
      *
-     * @param path the folders they are in, as PATH has them
+     * @param path the directories to search, in PATH format
      */
     static Plugins onPath(String path) {
         return new PluginPrograms(path);
     }
 
-    /** Whether there is one of a name on this machine. */
+    /** Returns whether the named plugin is installed on this machine. */
     boolean has(String name);
 
     /**
-     * Starts one.
+     * Starts the named plugin.
      *
-     * @param lines told what it says to people
+     * @param lines receives the plugin's messages for the user
      */
     Plugin start(String name, Consumer<String> lines) throws RemoteException, InterruptedException;
 
     /**
-     * Ends a plugin that a killed run left at work.
+     * Terminates a plugin that a killed run left running.
      *
-     * @param process as {@link Plugin#process} named it
-     * @return what it knew of its machine at last, where it was still there
+     * @param process the value that {@link Plugin#process} returned
+     * @return the plugin's final config for its machine, if the process was still running
      */
     Optional<String> ended(Entries process) throws InterruptedException;
 }

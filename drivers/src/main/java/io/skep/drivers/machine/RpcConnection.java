@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** Calls what a program in Go offers with its package net/rpc, one call at a time. */
+/** A client for Go's net/rpc protocol. Calls are serialized. */
 final class RpcConnection implements Closeable {
 
     private static final String CONNECT = "CONNECT /_goRPC_ HTTP/1.0\n\n";
@@ -29,9 +29,9 @@ final class RpcConnection implements Closeable {
     private long calls;
 
     /**
-     * Opens the talk over a connection.
+     * Performs the HTTP handshake over the given streams.
      *
-     * @param connection is closed with this one
+     * @param connection closed when this object is closed
      */
     RpcConnection(Closeable connection, InputStream in, OutputStream out) throws IOException {
         this.connection = connection;
@@ -39,10 +39,10 @@ final class RpcConnection implements Closeable {
         out.flush();
         String status = line(in);
         if (!status.contains(" 200 ")) {
-            throw new IOException("it answered \"" + status + "\"");
+            throw new IOException("it responded with \"" + status + "\"");
         }
         while (!line(in).isEmpty()) {
-            // Headers say nothing that is needed.
+            // Skip the headers.
         }
         this.answers = new GobReader(in);
         this.requests = new GobWriter(out);
@@ -54,7 +54,7 @@ final class RpcConnection implements Closeable {
         requests.name("[]string", requests.list("[]string", GobWriter.TEXT));
     }
 
-    /** Connects to {@code 127.0.0.1:40123}. */
+    /** Connects to an address such as {@code 127.0.0.1:40123}. */
     static RpcConnection to(String address) throws IOException {
         int colon = address.lastIndexOf(':');
         Socket socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
@@ -68,12 +68,12 @@ final class RpcConnection implements Closeable {
         }
     }
 
-    /** Byte by byte, as what follows the headers is not text. */
+    /** Reads a line one byte at a time, because binary data follows the headers. */
     private static String line(InputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int letter = in.read(); letter != '\n'; letter = in.read()) {
             if (letter < 0) {
-                throw new IOException("it ended the connection at once");
+                throw new IOException("it closed the connection during the handshake");
             }
             line.append((char) letter);
         }
@@ -85,12 +85,12 @@ final class RpcConnection implements Closeable {
         return call(method, nothing, Entries.NONE);
     }
 
-    /** Calls a method with bytes, which are text. */
+    /** Calls a method with a string, which is sent as a byte slice. */
     Value call(String method, String bytes) throws IOException, PluginException {
         return call(method, GobWriter.BYTES, Values.text(bytes));
     }
 
-    /** Calls a method with options of a machine, each {@link GobInterfaceValue} by its type. */
+    /** Calls a method with machine options, each wrapped in a {@link GobInterfaceValue} that names its type. */
     Value call(String method, Entries values) throws IOException, PluginException {
         GobInterfaceValue flags = new GobInterfaceValue("*rpcdriver.RPCFlags", Entries.NONE.with("Values", values));
         return call(method, GobWriter.ANYTHING, flags.toEntries());

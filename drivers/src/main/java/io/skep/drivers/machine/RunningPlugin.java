@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A plugin that runs as a process and is called over a local port. */
+/** A plugin that runs as a child process and is called by RPC over a local port. */
 final class RunningPlugin implements Plugin {
 
     static final String SERVICE = "RPCServerDriver.";
@@ -36,7 +36,7 @@ final class RunningPlugin implements Plugin {
         try {
             Value version = work.call(SERVICE + "GetVersion");
             if (!version.equals(VERSION)) {
-                throw new IOException("it speaks version " + text(version) + " of Docker Machine's protocol, not 1");
+                throw new IOException("it uses version " + text(version) + " of the Docker Machine plugin protocol, but skep supports only version 1");
             }
         } catch (PluginException refused) {
             throw new IOException(refused.words(), refused);
@@ -44,7 +44,7 @@ final class RunningPlugin implements Plugin {
         this.pulse = new PluginHeartbeat(name, RpcConnection.to(address), said, lines);
     }
 
-    /** A string or number that was answered; empty for the zero that Go leaves out. */
+    /** Converts a string or number in a response to text. Returns an empty string for a zero value, which Go omits. */
     static String text(Value value) {
         return switch (value) {
             case Text(String text) -> text;
@@ -61,11 +61,11 @@ final class RunningPlugin implements Plugin {
         try {
             return call.answer();
         } catch (PluginException refused) {
-            // What follows the first line is a trace of calls.
+            // The lines after the first are a stack trace.
             String words = refused.words().lines().findFirst().orElse("");
-            throw new RemoteException("The plugin " + name + " says: " + words, false, refused);
+            throw new RemoteException("The plugin " + name + " failed: " + words, false, refused);
         } catch (IOException lost) {
-            throw new RemoteException("The plugin " + name + " ended in the middle of its work", false, lost);
+            throw new RemoteException("The plugin " + name + " exited unexpectedly", false, lost);
         }
     }
 
@@ -170,7 +170,7 @@ final class RunningPlugin implements Plugin {
         try (work) {
             work.call(SERVICE + "Close");
         } catch (IOException | PluginException ended) {
-            // It ends before it answers.
+            // The plugin exits before it responds.
         }
         try {
             if (!process.waitFor(2, TimeUnit.SECONDS)) {
@@ -178,9 +178,9 @@ final class RunningPlugin implements Plugin {
             }
             said.forget();
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot remove what the plugin " + name + " said", failed);
+            throw new UncheckedIOException("Cannot delete the output files of the plugin " + name, failed);
         } catch (InterruptedException stopped) {
-            // It ends by itself soon, and until then it can tell the next run what it made.
+            // The plugin exits by itself soon. Until then, it can tell the next run what it created.
             Thread.currentThread().interrupt();
         }
     }

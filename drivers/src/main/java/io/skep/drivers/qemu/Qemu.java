@@ -5,16 +5,22 @@ import io.skep.plans.remote.RemoteException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Runs QEMU's programs and talks to machines that run; the one way by which this driver reaches them. Used by several threads at once. */
+/**
+ * Runs QEMU's programs and sends commands to running machines. The driver reaches QEMU only through this interface.
+ * Implementations must be thread-safe.
+ */
 interface Qemu {
 
-    /** Runs a command and gives its output; a non-zero exit is not an exception. */
+    /** Runs a command and returns its result. A non-zero exit status does not throw. */
     CommandResult run(QemuCommand command) throws RemoteException, InterruptedException;
 
-    /** Gives a running machine an order of QEMU's machine protocol and returns its answer; empty where none listens at the socket. */
+    /**
+     * Sends a QEMU Machine Protocol (QMP) command to a running machine and returns the response. Returns empty if
+     * nothing listens on the socket.
+     */
     Optional<String> tell(Path socket, String order) throws RemoteException, InterruptedException;
 
-    /** Runs a command that must succeed. */
+    /** Runs a command and throws if it fails. */
     default void need(QemuCommand command) throws RemoteException, InterruptedException {
         CommandResult output = run(command);
         if (!output.ok()) {

@@ -3,7 +3,7 @@ package io.skep.drivers.qemu;
 import io.skep.plans.remote.Command;
 import java.util.List;
 
-/** One call of a program of QEMU as a value; it never holds a secret. */
+/** An immutable invocation of a QEMU program. It never contains a secret. */
 record QemuCommand(List<String> words) {
 
     QemuCommand {
@@ -14,7 +14,7 @@ record QemuCommand(List<String> words) {
         return new QemuCommand(List.of(words));
     }
 
-    /** The line as one would type it. */
+    /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
         return Command.quoted(words);

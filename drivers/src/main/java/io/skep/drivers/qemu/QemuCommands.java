@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every command of this driver, as of QEMU 7. Pure. */
+/** Builds every command that the QEMU driver runs, for QEMU 7. Has no side effects. */
 final class QemuCommands {
 
     private static final int FIRST_PORT = 20000;
@@ -14,7 +14,7 @@ final class QemuCommands {
 
     private QemuCommands() {}
 
-    /** A disk that holds only what differs from an image. */
+    /** Creates a copy-on-write disk backed by an image. */
     static QemuCommand disk(Path image, boolean packed, Path disk, long megabytes) {
         return QemuCommand.of(
                 "qemu-img",
@@ -31,8 +31,8 @@ final class QemuCommands {
     }
 
     /**
-     * Starts the machine and returns once it runs by itself. It uses the processor's support for machines where it may, and imitates the
-     * processor otherwise.
+     * Starts the machine and exits once it runs in the background. The machine uses KVM if that is allowed and
+     * available, and CPU emulation otherwise.
      */
     static QemuCommand start(QemuDirectory folder, QemuSettings settings, NoCloudSeed.Lan lan, int sshPort, Ownership owner) {
         List<String> words = new ArrayList<>(List.of("qemu-system-x86_64", "-name", folder.name(), "-machine", "q35"));
@@ -57,7 +57,10 @@ final class QemuCommands {
         return new QemuCommand(words);
     }
 
-    /** Without a bridge, what hosts say to each other goes to a multicast group of this machine that only those of one topology hear. */
+    /**
+     * Returns the netdev for traffic between hosts. Without a bridge, it uses a local multicast group that only the
+     * hosts of one topology join.
+     */
     private static String among(QemuSettings settings, Ownership owner) {
         if (settings.bridge().isPresent()) {
             return "bridge,id=hosts,br=" + settings.bridge().get();
@@ -68,7 +71,10 @@ final class QemuCommands {
         return "socket,id=hosts,mcast=" + group + ":" + port + ",localaddr=127.0.0.1";
     }
 
-    /** SSH is for this machine only; what is published is for all, as a container's ports are. */
+    /**
+     * Returns the port forwarding options. SSH listens on loopback only. Published ports listen on all interfaces, like
+     * a container's.
+     */
     private static String forwards(List<String> publish, int sshPort) {
         StringBuilder text = new StringBuilder(",hostfwd=tcp:127.0.0.1:" + sshPort + "-:22");
         for (String port : publish) {
@@ -84,7 +90,7 @@ final class QemuCommands {
         return text.toString();
     }
 
-    /** A path within a list of options, where a comma would end it. */
+    /** Escapes a path for use in a comma-separated option list. */
     private static String literal(Path path) {
         return path.toString().replace(",", ",,");
     }

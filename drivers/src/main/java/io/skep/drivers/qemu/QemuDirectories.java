@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The folders of all machines of a user, whatever topology they belong to. */
+/** The directories of all of a user's QEMU machines, across all topologies. */
 record QemuDirectories(Path home) {
 
-    /** Where a host's folder is: {@code <topology>-<host>}. */
+    /** Returns the path of a host's directory, which is named {@code <topology>-<host>}. */
     Path of(HostTag tag) {
         return home.resolve(nameable(tag.owner().topology()) + "-" + nameable(tag.name()));
     }
@@ -21,7 +21,7 @@ record QemuDirectories(Path home) {
         return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
 
-    /** A host's folder; refuses one that is not the host's. */
+    /** Returns a host's directory if it exists. Throws {@link ForeignHost} if it belongs to something else. */
     Optional<QemuDirectory> find(HostTag tag) {
         Path path = of(tag);
         if (!Files.exists(path) || MachineDirectory.isEmpty(path)) {
@@ -35,9 +35,8 @@ record QemuDirectories(Path home) {
         String whose = its.map(other -> "it belongs to " + other.address() + " of topology \""
                         + other.owner().topology() + "\" with lineage "
                         + other.owner().lineage())
-                .orElse("skep did not make it");
-        throw new ForeignHost("There is a folder " + path + " already, and " + whose
-                + "; remove it, or name this topology otherwise with skep { name = \"...\" }.");
+                .orElse("skep did not create it");
+        throw new ForeignHost("The directory " + path + " already exists, and " + whose + ". Remove it, or rename this topology with skep { name = \"...\" }.");
     }
 
     List<QemuDirectory> all() {

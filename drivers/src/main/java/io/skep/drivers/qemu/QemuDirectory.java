@@ -13,7 +13,7 @@ import io.skep.plans.text.value.Values;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The folder of one machine, with its disk, and what is written of it there. */
+/** The directory of one QEMU machine, which holds its disk and its metadata. */
 record QemuDirectory(MachineDirectory marked) {
 
     static final String HOST_KEY = "host_key";
@@ -22,10 +22,10 @@ record QemuDirectory(MachineDirectory marked) {
     static final String SSH_PORT = "ssh_port";
     static final String SETTINGS = "settings";
 
-    /** Written last: a machine without it is not whole, and is made anew. */
+    /** Written last. A machine without it is incomplete and is recreated. */
     static final String WHOLE = "whole";
 
-    /** The same with one more mark, written down. */
+    /** Saves one more metadata entry and returns the updated directory. */
     QemuDirectory marked(String key, Value value) {
         return new QemuDirectory(marked.marked(Entries.NONE.with(key, value)));
     }
@@ -54,7 +54,7 @@ record QemuDirectory(MachineDirectory marked) {
         return path().resolve("seed.iso");
     }
 
-    /** What its system says while it starts. */
+    /** Returns the file that receives the machine's boot output. */
     Path console() {
         return path().resolve("console.log");
     }
@@ -79,7 +79,7 @@ record QemuDirectory(MachineDirectory marked) {
         return marked.mark(PRIVATE_ADDRESS);
     }
 
-    /** Whether one can log in to it with the key that is here. */
+    /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean lets(LoginKey key) {
         return key.exists() && key.ensure().equals(marked.mark(LOGIN));
     }

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Hosts are virtual machines of QEMU on this machine, started from a cloud image; each has a folder of its own. */
+/**
+ * The {@code qemu} driver, whose hosts are local QEMU virtual machines that boot from a cloud image. Each machine has
+ * its own directory.
+ */
 public final class QemuDriver implements Driver, PowerControl {
 
     private final Qemu qemu;
@@ -32,7 +35,7 @@ public final class QemuDriver implements Driver, PowerControl {
     private final Path cache;
     private final QemuDirectories folders;
 
-    /** The driver on this machine's QEMU, with machines in {@code ~/.local/share/skep/qemu}. */
+    /** Creates a driver that uses the local QEMU and stores machines in {@code ~/.local/share/skep/qemu}. */
     public QemuDriver() {
         this(
                 new QemuProcess(),
@@ -121,9 +124,7 @@ public final class QemuDriver implements Driver, PowerControl {
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name()
-                                        + " does not run right after its start; its last lines are in "
-                                        + folder.console(),
+                                "The virtual machine of host " + tag.name() + " stopped immediately after starting. See its console log: " + folder.console(),
                                 false)));
         return host;
     }
@@ -141,7 +142,7 @@ public final class QemuDriver implements Driver, PowerControl {
             return;
         }
         if (wanted == Power.ON && !folder.get().whole()) {
-            throw new UserError("The machine of host " + tag.name() + " was never finished; skep apply makes it anew");
+            throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
         switch (wanted) {
             case ON -> create(site, tag);
@@ -166,7 +167,7 @@ public final class QemuDriver implements Driver, PowerControl {
         });
     }
 
-    /** Ports and addresses must not be given twice. */
+    /** Runs an action under a machine-wide lock, so that no port or address is assigned twice. */
     private void alone(LocalMutex.Work<Boolean> work) throws RemoteException, InterruptedException {
         try {
             LocalMutex.in(cache.resolve("qemu.lock"), work);

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** QEMU's programs of this machine. */
+/** Runs the QEMU programs that are installed on this machine. */
 final class QemuProcess implements Qemu {
 
     @Override
@@ -26,12 +26,14 @@ final class QemuProcess implements Qemu {
         try {
             return LocalProcess.quiet(command.words(), Duration.ofMinutes(2)).run();
         } catch (IOException missing) {
-            throw new UserError("QEMU cannot be started (" + missing.getMessage()
-                    + "); install it with: apt-get install qemu-system-x86 qemu-utils");
+            throw new UserError("Cannot run QEMU (" + missing.getMessage() + "). To install it, run: apt-get install qemu-system-x86 qemu-utils");
         }
     }
 
-    /** As QEMU's {@code docs/interop/qmp-spec.rst} has it: a greeting, a first order that opens the talk, then what is wanted, a line each. */
+    /**
+     * Follows QEMU's {@code docs/interop/qmp-spec.rst}: a greeting, capabilities negotiation, then the command, each on
+     * one line.
+     */
     @Override
     public Optional<String> tell(Path socket, String order) throws RemoteException {
         if (!Files.exists(socket)) {
@@ -43,11 +45,14 @@ final class QemuProcess implements Qemu {
         } catch (ConnectException nobody) {
             return Optional.empty();
         } catch (IOException failed) {
-            throw new RemoteException("cannot talk to QEMU at " + socket + ": " + failed.getMessage(), true, failed);
+            throw new RemoteException("cannot communicate with QEMU at " + socket + ": " + failed.getMessage(), true, failed);
         }
     }
 
-    /** One that is just ending still takes connections: empty where it says nothing, and no answer where it ends in the middle. */
+    /**
+     * Runs one QMP session. A machine that is exiting still accepts connections, so this returns empty if there is no
+     * greeting, and an empty string if the machine exits mid-session.
+     */
     private static Optional<String> talk(SocketChannel channel, String order) {
         BufferedReader answers = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
         boolean greeted = false;

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be set for a host on QEMU.
+ * The settings of a QEMU host.
  *
- * @param bridge of this machine that joins hosts and machine; empty: hosts are among themselves
- * @param kvm whether the processor's support for machines may be used
+ * @param bridge a local bridge that connects the hosts and this machine; if empty, the hosts share a private network
+ * @param kvm whether hardware virtualization may be used
  */
 record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
 
     private static final String KVM = "kvm";
 
-    /** Settings that count from the next start. */
+    /** The settings that take effect at the next start. */
     static final List<String> FROM_START = List.of("cpus", KVM, "memory");
 
     static final Schema SCHEMA = Schema.of(
@@ -39,7 +39,7 @@ record QemuSettings(VmSettings machine, Optional<String> bridge, boolean kvm) {
         return new QemuSettings(VmSettings.of(settings), Values.textOf(settings, "bridge"), usesKvm(settings));
     }
 
-    /** Whether machines with these settings run alike: what is in {@link #FROM_START} is the same. */
+    /** Returns whether both settings have the same values for everything in {@link #FROM_START}. */
     static boolean runAlike(Entries some, Entries others) {
         return some.get("cpus").equals(others.get("cpus"))
                 && some.get("memory").equals(others.get("memory"))

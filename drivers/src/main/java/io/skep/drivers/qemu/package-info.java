@@ -1,4 +1,4 @@
-/** Hosts are virtual machines of QEMU on this machine. */
+/** The {@code qemu} driver. Its hosts are QEMU virtual machines on the machine that runs skep. */
 @NullMarked
 package io.skep.drivers.qemu;
 

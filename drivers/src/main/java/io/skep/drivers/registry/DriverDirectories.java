@@ -47,7 +47,7 @@ record DriverDirectories(Path users, List<String> bundled, Optional<Path> instal
         return names;
     }
 
-    /** Loads a driver. Empty when no driver has that name. */
+    /** Loads a driver. Returns empty if no driver has that name. */
     Optional<Driver> load(String name) {
         Path own = users.resolve(name);
         if (Files.isDirectory(own)) {

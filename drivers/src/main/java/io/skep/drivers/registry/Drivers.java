@@ -28,8 +28,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
 /**
- * The drivers there are. A new one is one folder and one line here, or a folder of jars in {@code ~/.skep/drivers}; one that needs heavy libraries
- * is a module of its own and a line in {@link DriverDirectories}.
+ * The registry of drivers. A new built-in driver is a package and one entry here. One that needs large libraries is a
+ * separate module and an entry in {@link DriverDirectories}. A user's driver is a directory of jars in {@code
+ * ~/.skep/drivers}.
  */
 public final class Drivers {
 
@@ -52,17 +53,17 @@ public final class Drivers {
 
     private Drivers() {}
 
-    /** Adds a driver, or takes the place of the one of its name; for simulated fleets, before anything is planned. */
+    /** Registers a driver, replacing any driver with the same name. Simulations call this before planning. */
     public static void use(Driver driver) {
         BY_NAME.put(driver.name(), driver);
     }
 
-    /** Every driver that is at hand: skep's own, and of those in folders what a topology has named. */
+    /** Returns the loaded drivers: the built-in ones, and those from directories that a topology has referred to. */
     public static Collection<Driver> all() {
         return List.copyOf(BY_NAME.values());
     }
 
-    /** The driver of a name; loaded now where it lies in a folder. */
+    /** Returns the named driver, loading it from its directory if necessary. */
     public static Driver named(String name) {
         Driver driver = BY_NAME.get(name);
         return driver != null ? driver : fromFolder(name);
@@ -75,12 +76,12 @@ public final class Drivers {
         }
         Driver driver = FOLDERS.load(name)
                 .orElseThrow(() -> new UserError(
-                        "There is no driver \"" + name + "\"; there are " + String.join(", ", names()) + "."));
+                        "Unknown driver \"" + name + "\". Available drivers: " + String.join(", ", names()) + "."));
         use(driver);
         return driver;
     }
 
-    /** What may be written in {@code driver "<name>" {}}, for each name. */
+    /** Returns the schema of the {@code driver "<name>" {}} block for each driver name. */
     public static Labels schemas() {
         return new Labels(names(), name -> named(name).settings());
     }

@@ -20,26 +20,29 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
 /**
- * A driver from a folder of jars, one of which names it in {@code META-INF/services/io.skep.drivers.Driver}. Its libraries are its own: of
- * skep it sees skep's classes only, so that what skep uses of other versions cannot get in its way.
+ * Loads a driver from a directory of jars, one of which declares it in {@code
+ * META-INF/services/io.skep.drivers.Driver}. The driver has its own class loader, which sees skep's classes but not
+ * skep's libraries, so library versions cannot conflict.
  */
 final class IsolatedDriver {
 
     private IsolatedDriver() {}
 
-    /** The driver that the jars of a folder hold; a {@link UserError} where they hold none, or one of another name. */
+    /**
+     * Loads the driver from the jars in a directory.
+     *
+     * @throws UserError if they contain no driver, or a driver with another name
+     */
     static Driver of(String name, Path folder) {
-        // Never closed: the driver's classes are loaded for as long as skep runs.
+        // Never closed, because the driver may load classes for as long as skep runs.
         URLClassLoader loader = new URLClassLoader(name, jars(folder), new OurClasses());
         Optional<Driver> driver =
                 within(loader, () -> ServiceLoader.load(Driver.class, loader).findFirst());
         if (driver.isEmpty()) {
-            throw new UserError("The folder " + folder + " holds no driver: one of its jars must name it in"
-                    + " META-INF/services/io.skep.drivers.Driver.");
+            throw new UserError("The directory " + folder + " contains no driver. One of its jars must declare the driver in" + " META-INF/services/io.skep.drivers.Driver.");
         }
         if (!driver.get().name().equals(name)) {
-            throw new UserError("The folder " + folder + " holds the driver \""
-                    + driver.get().name() + "\"; please call the folder like it.");
+            throw new UserError("The directory " + folder + " contains the driver \"" + driver.get().name() + "\". Rename the directory to match the driver.");
         }
         return (Driver) Proxy.newProxyInstance(
                 Driver.class.getClassLoader(),
@@ -77,7 +80,7 @@ final class IsolatedDriver {
         T run() throws E;
     }
 
-    /** Libraries of clouds look for their parts with the thread's class loader. */
+    /** Runs an action with the given context class loader, which cloud SDKs use to find their components. */
     private static <T, E extends Exception> T within(ClassLoader loader, Act<T, E> act) throws E {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -89,7 +92,7 @@ final class IsolatedDriver {
         }
     }
 
-    /** Shows the JDK's classes and skep's own, and no library. */
+    /** Exposes the JDK's classes and skep's own, but none of skep's libraries. */
     private static final class OurClasses extends ClassLoader {
 
         OurClasses() {

@@ -11,7 +11,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** The firewalls that skep makes in clouds let overlays through at the usual port only. Adds no edges; warns where a new host would be cut off. */
+/**
+ * Warns if the swarm uses a custom data path port that a new host's firewall would block. The cloud firewalls that skep
+ * creates allow overlay traffic only on the default port. This rule adds no edges.
+ */
 public final class DataPathPortWarning implements OrderRule {
     private static final long USUAL = 4789;
 
@@ -35,11 +38,9 @@ public final class DataPathPortWarning implements OrderRule {
                 .filter(driver ->
                         Drivers.named(driver).settings().attribute("ssh_from").isPresent())
                 .map(driver -> Diagnostic.warning(
-                                "Overlays may be cut",
-                                "The swarm has data_path_port = " + port + ", and the firewall that the driver "
-                                        + driver + " makes opens " + USUAL + "/udp between hosts.")
-                        .withHint("Leave data_path_port out, or open " + port
-                                + "/udp between the hosts by a rule of your own."))
+                                "Overlay network traffic may be blocked",
+                                "The swarm has data_path_port = " + port + ", but the firewall that the " + driver + " driver creates opens " + USUAL + "/udp between hosts.")
+                        .withHint("Remove data_path_port, or add your own firewall rule that opens " + port + "/udp between the hosts."))
                 .toList();
     }
 }

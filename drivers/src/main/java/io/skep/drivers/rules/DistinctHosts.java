@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** No two hosts have one name, and no two are the same machine. Adds no edges; refuses the plan. */
+/** Rejects a plan in which two hosts have the same name or are the same machine. This rule adds no edges. */
 public final class DistinctHosts implements OrderRule {
 
     @Override
@@ -34,16 +34,16 @@ public final class DistinctHosts implements OrderRule {
                 Address other = names.putIfAbsent(name, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
-                                    "Two hosts of one name",
+                                    "Duplicate host name",
                                     other + " and " + address + " are both named \"" + name + "\".")
-                            .withHint("Give one of them another name."));
+                            .withHint("Rename one of them."));
                 }
             });
             place(spec).ifPresent(place -> {
                 Address other = places.putIfAbsent(place, address);
                 if (other != null) {
                     problems.add(Diagnostic.error(
-                                    "Two hosts on one machine",
+                                    "Duplicate host address",
                                     other + " and " + address + " are both at " + place + ".")
                             .withHint("Remove one of them, or correct its address or port."));
                 }
@@ -52,7 +52,10 @@ public final class DistinctHosts implements OrderRule {
         return problems;
     }
 
-    /** Behind other jumps the same address is another machine. */
+    /**
+     * Returns a host's address, port and jump hosts. The same address behind different jump hosts is a different
+     * machine.
+     */
     private static Optional<String> place(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, "settings"), "address")
                 .map(address -> place(address, Values.entriesOf(spec, "access")));
@@ -66,7 +69,7 @@ public final class DistinctHosts implements OrderRule {
                 way.append(" through ")
                         .append(Values.textOf(jump, "host")
                                 .or(() -> Values.textOf(jump, "address"))
-                                .orElse("a jump"));
+                                .orElse("a jump host"));
             }
         }
         return address + ":" + port + way;

@@ -1,4 +1,4 @@
-/** What must hold between hosts. */
+/** Plan rules that validate the hosts of a topology against each other and against the swarm's settings. */
 @NullMarked
 package io.skep.drivers.rules;
 

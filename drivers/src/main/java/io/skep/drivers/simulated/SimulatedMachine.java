@@ -6,30 +6,30 @@ import io.skep.plans.resource.Address;
 import java.time.Instant;
 
 /**
- * A machine of a simulated world.
+ * A machine in a simulation.
  *
- * @param number of the world's machines, never used again; its address follows from it
- * @param tag whose it is
- * @param image what system is on it, {@code debian-12}
- * @param faults what goes wrong on it, {@code fail=0.1,seed=7}; empty for nothing
- * @param bootedAt from when on it answers; {@link #NEVER} while it is off
+ * @param number a sequence number that is never reused and that determines the IP address
+ * @param tag the machine's owner and name
+ * @param image the operating system, such as {@code debian-12}
+ * @param faults the faults to inject, such as {@code fail=0.1,seed=7}; empty for none
+ * @param bootedAt when the machine starts responding; {@link #NEVER} while it is off
  * @param authorizedKey the public SSH key that may log in; empty for machines of earlier releases, which need none
  */
 public record SimulatedMachine(int number, HostTag tag, String image, String faults, Instant bootedAt, String authorizedKey) {
 
-    /** Later than any simulated world lasts. */
+    /** A time after the end of any simulation. */
     static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 
     boolean off() {
         return bootedAt.equals(NEVER);
     }
 
-    /** Its IP address, one of 10.0.0.0/8. */
+    /** Returns the machine's IP address, in 10.0.0.0/8. */
     public String address() {
         return "10." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
     }
 
-    /** The line that stands for it where the world is kept. */
+    /** Returns the line that represents this machine in the simulation store. */
     String text() {
         return String.join(
                 "\t",
@@ -44,7 +44,7 @@ public record SimulatedMachine(int number, HostTag tag, String image, String fau
                 authorizedKey);
     }
 
-    /** Reads what {@link #text} wrote. */
+    /** Parses the output of {@link #text}. */
     static SimulatedMachine of(String text) {
         String[] words = text.split("\t", -1);
         HostTag tag = new HostTag(new Ownership(words[1], words[2]), Address.parse(words[3]), words[4]);

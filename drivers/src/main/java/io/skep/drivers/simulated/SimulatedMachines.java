@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The machines of one simulated world, which outlive whoever acts on them as a cloud outlives a process. The driver finds
- * them by skep's own folder for the topology, where a world was opened. Safe for several threads.
+ * The machines of one simulation. They outlive the run that acts on them, as a cloud outlives a process. The driver
+ * finds them by the topology's data directory, for which a simulation must be open. Thread-safe.
  */
 public final class SimulatedMachines {
 
@@ -39,11 +39,11 @@ public final class SimulatedMachines {
     private int last;
 
     /**
-     * Machines as they were kept.
+     * Restores the machines from the simulation store.
      *
-     * @param kept the kept pieces of the world, by key; those of other rooms are passed over
-     * @param now the world's clock
-     * @param gone told of a machine that was destroyed
+     * @param kept the stored entries by key; entries of other modules are ignored
+     * @param now the simulation's clock
+     * @param gone called for each machine that is destroyed
      */
     public SimulatedMachines(
             SortedMap<String, String> kept, SimulationStore keeper, Supplier<Instant> now, Fate fate, Consumer<SimulatedMachine> gone) {
@@ -60,12 +60,15 @@ public final class SimulatedMachines {
         });
     }
 
-    /** From now on drivers that work for this folder find these machines, until that is closed; asked for at every use. */
+    /**
+     * Makes a simulation's machines available to drivers that use this data directory, until it is closed. The supplier
+     * is called on every use.
+     */
     public static void open(Path ownFolder, Supplier<SimulatedMachines> world) {
         OPEN.computeIfAbsent(ownFolder, _ -> new ConcurrentLinkedDeque<>()).push(world);
     }
 
-    /** A folder's world is closed; one that was open before it is the folder's again. */
+    /** Closes a directory's simulation. Any simulation that was open for it before becomes current again. */
     public static void close(Path ownFolder, Supplier<SimulatedMachines> world) {
         OPEN.computeIfPresent(ownFolder, (_, open) -> {
             open.remove(world);
@@ -73,7 +76,10 @@ public final class SimulatedMachines {
         });
     }
 
-    /** The world that is open for a folder, or for one that it is in; none is while a topology has real hosts only. */
+    /**
+     * Returns the simulation that is open for a directory or one of its ancestors. Returns empty if the topology has
+     * only real hosts.
+     */
     static Optional<SimulatedMachines> openAt(Path ownFolder) {
         for (Path folder = ownFolder; folder != null; folder = folder.getParent()) {
             Deque<Supplier<SimulatedMachines>> open = OPEN.get(folder);
@@ -87,10 +93,10 @@ public final class SimulatedMachines {
 
     static SimulatedMachines at(Path ownFolder) throws RemoteException {
         return openAt(ownFolder)
-                .orElseThrow(() -> new RemoteException("no simulated world is open for " + ownFolder, false));
+                .orElseThrow(() -> new RemoteException("no simulation is open for " + ownFolder, false));
     }
 
-    /** Every machine, by name. */
+    /** Returns all machines, sorted by name. */
     public synchronized Collection<SimulatedMachine> all() {
         return List.copyOf(byName.values());
     }
@@ -100,12 +106,12 @@ public final class SimulatedMachines {
         return machine != null && machine.authorizedKey().isEmpty();
     }
 
-    /** The machine at an address. */
+    /** Returns the machine with the given number, which determines its IP address. */
     public synchronized Optional<SimulatedMachine> numbered(int number) {
         return Optional.ofNullable(byNumber.get(number));
     }
 
-    /** The machine that bears the name a tag asks for, whoever's it is. */
+    /** Returns the machine that has the tag's name, regardless of its owner. */
     public Optional<SimulatedMachine> named(HostTag tag) throws RemoteException, InterruptedException {
         fate.before(tag.name(), "find");
         synchronized (this) {
@@ -113,7 +119,10 @@ public final class SimulatedMachines {
         }
     }
 
-    /** Makes a machine, whoever it is for, or gives the one of that name another fate and starts it where it is off. */
+    /**
+     * Creates a machine for any owner. If one with that name exists, updates its faults and key instead, and starts it
+     * if it is off.
+     */
     public SimulatedMachine make(HostTag tag, String image, String faults, Duration boot, String key)
             throws RemoteException, InterruptedException {
         fate.before(tag.name(), "create");
@@ -139,7 +148,7 @@ public final class SimulatedMachines {
         keeper.keep(PREFIX + nameFor(machine.tag()), machine::text);
     }
 
-    /** Turns the machine of a name off or on; one that is off answers nobody. */
+    /** Powers the named machine off or on. A machine that is off does not respond. */
     public void power(HostTag tag, Power wanted) throws RemoteException, InterruptedException {
         String act = wanted == Power.ON ? "start" : "stop";
         fate.before(tag.name(), act);
@@ -155,14 +164,14 @@ public final class SimulatedMachines {
         }
     }
 
-    /** Removes the machine of a name. */
+    /** Destroys the named machine through the simulated API, where faults can be injected. */
     public void remove(HostTag tag) throws RemoteException, InterruptedException {
         fate.before(tag.name(), "destroy");
         lose(tag);
         fate.after(tag.name(), "destroy");
     }
 
-    /** The machine of a name is destroyed, and by no act of anybody's: nothing befalls that. */
+    /** Destroys the named machine as an external event, so no fault is injected. */
     public void lose(HostTag tag) {
         removed(tag).ifPresent(gone);
     }

@@ -1,4 +1,7 @@
-/** The driver {@code simulated}: hosts that exist in a simulated world only, so that any topology can be tried without a machine. */
+/**
+ * The {@code simulated} driver. Its hosts exist only in a simulation, so that any topology can be tried without real
+ * machines.
+ */
 @NullMarked
 package io.skep.drivers.simulated;
 

@@ -12,12 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * The disks that those of all hosts are clones of: one for each image, made once and kept for all topologies of a user. VirtualBox itself
- * removes one with the last machine that has snapshots of its clone; it is then made again.
+ * Provides the base disks that host disks are cloned from. There is one per image, created once and shared by all of a
+ * user's topologies. VirtualBox deletes a base disk together with the last machine that has snapshots of a clone of it;
+ * the disk is then recreated.
  */
 record BaseDisk(VBoxManage box, Path cache) {
 
-    /** The disk of an image, made now where it is not there. */
+    /** Returns the base disk for an image, and creates it if it does not exist. */
     Path ensure(CloudImage image, Site site) throws RemoteException, InterruptedException {
         Path disk = cache.resolve("virtualbox").resolve(image.id(site) + ".vdi");
         try {
@@ -29,14 +30,14 @@ record BaseDisk(VBoxManage box, Path cache) {
             });
         } catch (IOException failed) {
             throw new UserError(
-                    "No disk could be made of the image " + image.source() + ": " + failed.getMessage(), failed);
+                    "Cannot create a disk from the image " + image.source() + ": " + failed.getMessage(), failed);
         }
     }
 
     private void make(CloudImage image, Site site, Path disk)
             throws RemoteException, IOException, InterruptedException {
         Path file = image.file(site, cache.resolve("images"));
-        site.say("Making a disk of " + file.getFileName() + ", once for all hosts");
+        site.say("Creating a base disk for all hosts from " + file.getFileName());
         Path raw = disk.resolveSibling(disk.getFileName() + ".raw");
         Path half = disk.resolveSibling("half-" + disk.getFileName());
         try {

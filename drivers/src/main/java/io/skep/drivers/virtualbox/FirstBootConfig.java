@@ -12,12 +12,15 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Lays out what a machine's system sets itself up by: keys, addresses, shared folders. Done anew where the login key was lost. */
+/**
+ * Writes the cloud-init seed that configures a machine's keys, addresses and shared folders. The seed is rewritten if
+ * the SSH key was lost.
+ */
 record FirstBootConfig(Site site) {
 
     /**
-     * The machine must not run; with another seed its system sets itself up again and keeps what is on its disk. Gives how one logs in then,
-     * for {@link VirtualMachine#ACCESS}.
+     * Writes the seed of a machine, which must not be running. A new seed makes the machine configure itself again
+     * while keeping the data on its disk. Returns the resulting SSH access, for {@link VirtualMachine#ACCESS}.
      */
     String prepare(VirtualMachine machine, HostTag tag, VirtualBoxSettings settings, String address) {
         String login = new LoginKey(site, "virtualbox").ensure();
@@ -32,7 +35,7 @@ record FirstBootConfig(Site site) {
         return VirtualMachine.access(hostKey.publicLine(), login);
     }
 
-    /** The name under which a folder is offered to the machine. */
+    /** Returns the name of the VirtualBox shared folder for a mount point in the host. */
     static String share(String place) {
         return place.substring(1).replace('/', '-');
     }

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One call of VBoxManage as a value; it never holds a secret.
+ * An immutable invocation of VBoxManage. It never contains a secret.
  *
- * @param words after {@code VBoxManage}
- * @param limit after which it is given up
+ * @param words the arguments after {@code VBoxManage}
+ * @param limit the time after which the command is aborted
  */
 record VBoxCommand(List<String> words, Duration limit) {
 
@@ -31,7 +31,7 @@ record VBoxCommand(List<String> words, Duration limit) {
         return new VBoxCommand(words, other);
     }
 
-    /** The line as one would type it. */
+    /** Returns the command line, quoted for a shell. */
     @Override
     public String toString() {
         return "VBoxManage " + Command.quoted(words);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Every VBoxManage command of this driver, as of VirtualBox 7. Pure. */
+/** Builds every VBoxManage command that the driver runs, for VirtualBox 7. Has no side effects. */
 final class VBoxCommands {
 
     static final String DISKS = "disks";
@@ -20,7 +20,10 @@ final class VBoxCommands {
 
     private VBoxCommands() {}
 
-    /** What identifies a host's machine from the moment it exists, before it bears any mark. */
+    /**
+     * Returns the UUID of a host's machine. It is derived from the tag, so it identifies the machine even before any
+     * metadata is set.
+     */
     static String idOf(HostTag tag) {
         String text = tag.owner().topology() + "\n" + tag.owner().lineage() + "\n" + tag.address();
         return uuid(text);
@@ -34,7 +37,7 @@ final class VBoxCommands {
         return VBoxCommand.of("--version");
     }
 
-    /** Every machine, a line each: {@code "shop-alpha" {uuid}}. */
+    /** Lists all machines, one per line: {@code "shop-alpha" {uuid}}. */
     static VBoxCommand machines() {
         return VBoxCommand.of("list", "vms");
     }
@@ -55,17 +58,18 @@ final class VBoxCommands {
         return VBoxCommand.of("createvm", "--name", name, "--uuid", id, "--ostype", "Linux_64", "--register");
     }
 
-    /** Processors and memory, which may change while the machine does not run. */
+    /** Sets the CPU count and memory. The machine must not be running. */
     static VBoxCommand resize(String id, VmSettings size) {
         return VBoxCommand.of(
                 "modifyvm", id, "--cpus", Long.toString(size.cpus()), "--memory", Long.toString(size.memory()));
     }
 
     /**
-     * The rest of the machine. Cloud images have drivers for virtio and write to a serial port, without which some do not start.
+     * Configures the machine's other hardware. Cloud images have virtio drivers and write to a serial port, without
+     * which some do not boot.
      *
-     * @param network among the topology's hosts
-     * @param console file that the serial port writes to
+     * @param network the internal network that connects the topology's hosts
+     * @param console the file that receives the serial port's output
      */
     static VBoxCommand equip(
             String id, VirtualBoxSettings settings, NoCloudSeed.Lan lan, String network, int sshPort, Path console) {
@@ -87,7 +91,10 @@ final class VBoxCommands {
         return hardware.replace(":", "");
     }
 
-    /** SSH is for this machine only; what is published is for all, as a container's ports are. */
+    /**
+     * Returns a NAT forwarding rule. SSH listens on loopback only. Published ports listen on all interfaces, like a
+     * container's.
+     */
     private static String rule(String name, String port) {
         String[] parts = port.split("[:/]", 3);
         String protocol = parts.length == 3 ? parts[2] : "tcp";
@@ -124,7 +131,7 @@ final class VBoxCommands {
                 "storagectl", id, "--name", DISKS, "--add", "virtio", "--controller", "VirtIO", "--bootable", "on");
     }
 
-    /** A disk that holds only what differs from the one it is a clone of. */
+    /** Creates a differencing disk on top of a base disk. */
     static VBoxCommand cloneDisk(Path base, Path disk) {
         return VBoxCommand.of(
                 "createmedium",
@@ -137,7 +144,10 @@ final class VBoxCommands {
                 "VDI");
     }
 
-    /** In bytes: megabytes that make a disk a thousand times as large are refused as a slip. */
+    /**
+     * Resizes a disk. The size is passed in bytes, because VBoxManage rejects a size in megabytes that grows the disk a
+     * thousandfold as a likely mistake.
+     */
     static VBoxCommand enlargeDisk(Path disk, long megabytes) {
         return VBoxCommand.of("modifymedium", "disk", disk.toString(), "--resizebyte", Long.toString(megabytes << 20));
     }
@@ -182,7 +192,10 @@ final class VBoxCommands {
         return VBoxCommand.of("closemedium", "disk", disk.toString(), "--delete");
     }
 
-    /** Makes a disk of another one's bare content; its clones know it by an id, which is the same for the same image. */
+    /**
+     * Converts a raw image to a VDI disk. Clones refer to the disk by its UUID, which is always the same for the same
+     * image.
+     */
     static VBoxCommand convert(Path raw, Path disk, String image) {
         return VBoxCommand.of(
                         "convertfromraw", raw.toString(), disk.toString(), "--format", "VDI", "--uuid", uuid(image))
@@ -197,7 +210,7 @@ final class VBoxCommands {
         return VBoxCommand.of("controlvm", id, "resume");
     }
 
-    /** Asks the system to end in order. */
+    /** Requests a graceful shutdown. */
     static VBoxCommand powerButton(String id) {
         return VBoxCommand.of("controlvm", id, "acpipowerbutton");
     }
@@ -214,7 +227,10 @@ final class VBoxCommands {
         return VBoxCommand.of("controlvm", id, "poweroff");
     }
 
-    /** Removes a machine with its disks; where the last clone is among them, the disk that it is a clone of goes too. */
+    /**
+     * Removes a machine and its disks. If they include the last clone of a base disk, VirtualBox deletes the base disk
+     * too.
+     */
     static VBoxCommand remove(String id) {
         return VBoxCommand.of("unregistervm", id, "--delete");
     }

@@ -4,16 +4,16 @@ import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
-/** Runs VBoxManage; the one way by which this driver reaches VirtualBox. Used by several threads at once. */
+/** Runs VBoxManage. The driver reaches VirtualBox only through this interface. Implementations must be thread-safe. */
 interface VBoxManage {
 
-    /** Runs a command and gives its output; a non-zero exit is not an exception. */
+    /** Runs a command and returns its result. A non-zero exit status does not throw. */
     CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException;
 
-    /** Why no virtual machine can run here, and what to do about it; empty where one can. */
+    /** Returns the reason why virtual machines cannot run here and how to fix it, or empty if they can run. */
     Optional<String> hindrance() throws RemoteException, InterruptedException;
 
-    /** Runs a command that must succeed and gives what it printed, without the white space around it. */
+    /** Runs a command and returns its stripped standard output. Throws if the command fails. */
     default String need(VBoxCommand command) throws RemoteException, InterruptedException {
         CommandResult output = run(command);
         if (!output.ok()) {
@@ -22,7 +22,7 @@ interface VBoxManage {
         return output.out().strip();
     }
 
-    /** Why a command failed, in few words: its first error. Before it, VBoxManage may warn of other things. */
+    /** Returns the first error that a failed command printed, skipping any unrelated warnings before it. */
     static String reason(CommandResult output) {
         return output.err()
                 .lines()

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Hosts are virtual machines of VirtualBox on this machine, started from a cloud image. */
+/** The {@code virtualbox} driver, whose hosts are local VirtualBox virtual machines that boot from a cloud image. */
 public final class VirtualBoxDriver implements Driver, PowerControl {
 
     private final VBoxManage box;
     private final SshReadiness greeting;
     private final Path cache;
 
-    /** The driver on this machine's VirtualBox. */
+    /** Creates a driver that uses the local VirtualBox installation. */
     public VirtualBoxDriver() {
         this(new VBoxProcess("VBoxManage"), SshReadiness.REAL, CloudImage.cache());
     }
@@ -90,7 +90,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                         : site.settings());
         BaseDisk base = new BaseDisk(box, cache);
         if (!whole) {
-            // What may take minutes is done while others may work; below, it is there.
+            // Creating the base disk can take minutes, so do it outside the lock. The call below then finds it.
             base.ensure(settings.machine().image(), site);
         }
         alone(() -> {
@@ -105,8 +105,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
                 tag.name(),
                 host.endpoint()
                         .orElseThrow(() -> new RemoteException(
-                                "The virtual machine of host " + tag.name() + " is " + machine.state()
-                                        + " right after its start; its console is in " + machine.folder(),
+                                "The virtual machine of host " + tag.name() + " is " + machine.state() + " immediately after starting. Its console log is in " + machine.folder(),
                                 false)));
         return host;
     }
@@ -137,7 +136,7 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
             return;
         }
         if (wanted == Power.ON && !machine.get().whole()) {
-            throw new UserError("The machine of host " + tag.name() + " was never finished; skep apply makes it anew");
+            throw new UserError("The machine of host " + tag.name() + " was not fully created. Run `skep apply` to recreate it.");
         }
         switch (wanted) {
             case ON -> create(site, tag);
@@ -161,7 +160,10 @@ public final class VirtualBoxDriver implements Driver, PowerControl {
         });
     }
 
-    /** VirtualBox refuses what comes while a disk is in use by another call, and ports and addresses must not be given twice. */
+    /**
+     * Runs an action under a machine-wide lock. VirtualBox rejects a command while another one is using a disk, and no
+     * port or address may be assigned twice.
+     */
     private <T> T alone(LocalMutex.Work<T> work) throws RemoteException, InterruptedException {
         try {
             return LocalMutex.in(cache.resolve("virtualbox").resolve("lock"), work);

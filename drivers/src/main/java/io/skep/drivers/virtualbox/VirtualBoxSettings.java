@@ -13,13 +13,14 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * What may be set for a host on VirtualBox.
+ * The settings of a VirtualBox host.
  *
- * @param adapter a host-only interface of this machine that joins hosts and machine; empty: hosts are among themselves
- * @param folders of this machine by where they are in the host
+ * @param adapter a local host-only interface that connects the hosts and this machine; if empty, the hosts share an
+ *     internal network
+ * @param folders the local directories to share, keyed by their mount points in the host
  */
 record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMap<String, String> folders) {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Docker Machine's flags, each with the setting that it is an alias for. */
     private static final String FLAGS = """
             cpu-count  cpus
             memory     memory  m
@@ -55,11 +56,11 @@ record VirtualBoxSettings(VmSettings machine, Optional<String> adapter, SortedMa
         Values.textMapOf(settings, "folders").keySet().stream()
                 .filter(place -> !place.matches("/[A-Za-z0-9._/-]+"))
                 .forEach(place -> problems.add(
-                        "folders: \"" + place + "\" is not where a folder can be in a host; write \"/src\"."));
+                        "folders: \"" + place + "\" is not a valid mount point. Use an absolute path such as \"/src\"."));
         if (hostOnly(settings)) {
             Stream.of("adapter", "subnet", "address")
                     .filter(name -> Values.textOf(settings, name).isPresent())
-                    .forEach(name -> problems.add(name + ": with host_only skep chooses it; keep one of the two."));
+                    .forEach(name -> problems.add(name + ": cannot be set together with host_only, which chooses it automatically. Remove one of them."));
         }
         return problems;
     }

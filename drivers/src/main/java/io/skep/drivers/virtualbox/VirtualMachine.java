@@ -23,11 +23,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine of VirtualBox.
+ * A snapshot of the properties of a VirtualBox machine.
  *
- * @param facts what {@link VBoxCommands#facts} tells
- * @param marks what skep wrote on it when it was made; none on machines that are not skep's
- * @param access how one logs in to it, written last: a machine without it is not whole, and is made anew
+ * @param facts the properties that {@link VBoxCommands#facts} prints
+ * @param marks the metadata that skep set when it created the machine; empty if skep did not create it
+ * @param access the machine's SSH keys. They are written last, so a machine without them is incomplete and is
+ *     recreated.
  */
 record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) {
 
@@ -40,7 +41,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
     private static final Pattern FACT = Pattern.compile("\"?([^\"=]+)\"?=\"?(.*?)\"?");
     private static final Pattern MARK = Pattern.compile("Key: (\\S+), Value: (.*)");
 
-    /** Reads what {@link VBoxCommands#facts} and {@link VBoxCommands#marks} told. */
+    /** Parses the output of {@link VBoxCommands#facts} and {@link VBoxCommands#marks}. */
     static VirtualMachine read(String facts, String marks) {
         Map<String, String> written = pairs(MARK, marks);
         return new VirtualMachine(pairs(FACT, facts), entries(written.get(MARKS)), entries(written.get(ACCESS)));
@@ -57,7 +58,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return json != null && JsonDecoder.value(json) instanceof Entries entries ? entries : Entries.NONE;
     }
 
-    /** What is written on a machine when it is made. */
+    /** Returns the metadata to set on a new machine, as JSON. */
     static String marks(HostTag tag, String privateAddress, Entries settings) {
         return JsonEncoder.of(Entries.of(Map.of(
                 "topology", Values.text(tag.owner().topology()),
@@ -68,7 +69,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
                 "settings", settings)));
     }
 
-    /** What is written on a machine that is whole: the public halves of its own key and of the one that its system lets in. */
+    /** Returns the JSON to set on a complete machine: its public host key and the authorized public key. */
     static String access(String hostKey, String login) {
         return JsonEncoder.of(Entries.of(Map.of(HOST_KEY, Values.text(hostKey), LOGIN, Values.text(login))));
     }
@@ -77,7 +78,10 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return fact("UUID");
     }
 
-    /** {@code poweroff}, {@code running}, {@code paused}, {@code saved}, {@code aborted} and some that pass. */
+    /**
+     * Returns the machine's state: {@code poweroff}, {@code running}, {@code paused}, {@code saved}, {@code aborted} or
+     * a transient state.
+     */
     String state() {
         return fact("VMState");
     }
@@ -86,7 +90,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return state().equals("running");
     }
 
-    /** Whether it neither runs nor keeps what it did. */
+    /** Returns whether the machine is neither running nor holding a saved state. */
     boolean off() {
         return state().equals("poweroff") || state().equals("aborted");
     }
@@ -95,12 +99,12 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return state().endsWith("saved");
     }
 
-    /** Whether one can log in to it with the key that is here. */
+    /** Returns whether the machine accepts the SSH key that is on this computer. */
     boolean lets(LoginKey key) {
         return key.exists() && access.get(LOGIN).equals(Values.text(key.ensure()));
     }
 
-    /** Whether a file is in one of its drives. */
+    /** Returns whether a medium is attached to one of the machine's drives. */
     boolean holds(Path medium) {
         return facts.containsValue(medium.toString());
     }
@@ -113,7 +117,7 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return !access.equals(Entries.NONE);
     }
 
-    /** The folder that VirtualBox keeps for the machine. */
+    /** Returns the directory that VirtualBox keeps for the machine. */
     Path folder() {
         return Path.of(fact("CfgFile")).toAbsolutePath().resolveSibling("");
     }
@@ -122,12 +126,12 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return folder().resolve("disk.vdi");
     }
 
-    /** What its system sets itself up by. */
+    /** Returns the path of the cloud-init seed. */
     Path seed() {
         return folder().resolve("seed.iso");
     }
 
-    /** What its system says while it starts. */
+    /** Returns the file that receives the machine's boot output. */
     Path console() {
         return folder().resolve("console.log");
     }
@@ -136,22 +140,22 @@ record VirtualMachine(Map<String, String> facts, Entries marks, Entries access) 
         return tag().filter(tag -> tag.owner().equals(owner)).isPresent();
     }
 
-    /** Whose it is, where it bears the marks of a host. */
+    /** Returns the host tag, if the machine has skep's metadata. */
     Optional<HostTag> tag() {
         return Values.textOf(marks, "name")
                 .map(name -> new HostTag(
                         new Ownership(mark("topology"), mark("lineage")), Address.parse(mark("address")), name));
     }
 
-    /** Whose it seems to be, for people. */
+    /** Describes the apparent owner, as a clause for an error message. */
     String whose() {
         return tag().map(tag -> "it belongs to " + tag.address() + " of topology \""
                         + tag.owner().topology() + "\" with lineage "
                         + tag.owner().lineage())
-                .orElse("skep did not make it");
+                .orElse("skep did not create it");
     }
 
-    /** The port of this machine that leads to its SSH server. */
+    /** Returns the local port that is forwarded to the machine's SSH server. */
     Optional<Integer> sshPort() {
         return facts.entrySet().stream()
                 .filter(fact -> fact.getKey().startsWith("Forwarding("))

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Every machine of VirtualBox at one moment. */
+/** A snapshot of the list of all VirtualBox machines. */
 record VirtualMachines(VBoxManage box, List<Listed> all) {
 
     private static final Pattern LINE = Pattern.compile("\"(.*)\" \\{(.+)}");
@@ -30,12 +30,12 @@ record VirtualMachines(VBoxManage box, List<Listed> all) {
         return new VirtualMachines(box, all);
     }
 
-    /** The name of a host's machine: {@code <topology>-<host>}. */
+    /** Returns the name of a host's machine: {@code <topology>-<host>}. */
     static String nameFor(HostTag tag) {
         return nameable(tag.owner().topology()) + "-" + nameable(tag.name());
     }
 
-    /** A name that can also be that of a folder and of a network. */
+    /** Converts a name to one that is also valid for a directory and a network. */
     static String nameable(String name) {
         return name.replaceAll("[^A-Za-z0-9_.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
     }
@@ -44,22 +44,23 @@ record VirtualMachines(VBoxManage box, List<Listed> all) {
         return all.stream().anyMatch(each -> each.id().equals(VBoxCommands.idOf(tag)));
     }
 
-    /** The machine of a host, known by its id whatever its name; refuses where one that is not the host's bears the name. */
+    /**
+     * Finds a host's machine by its UUID, regardless of its name. Throws {@link ForeignHost} if another machine has the
+     * host's name.
+     */
     Optional<VirtualMachine> of(HostTag tag) throws RemoteException, InterruptedException {
         if (has(tag)) {
             return Optional.of(read(VBoxCommands.idOf(tag)));
         }
         for (Listed each : all) {
             if (each.name().equals(nameFor(tag))) {
-                throw new ForeignHost("There is a virtual machine " + each.name() + " already, and "
-                        + read(each.id()).whose() + "; remove it with VBoxManage unregistervm " + each.id()
-                        + " --delete, or name this topology otherwise with skep { name = \"...\" }.");
+                throw new ForeignHost("A virtual machine named " + each.name() + " already exists, and " + read(each.id()).whose() + ". Remove it with `VBoxManage unregistervm " + each.id() + " --delete`, or rename this topology with skep { name = \"...\" }.");
             }
         }
         return Optional.empty();
     }
 
-    /** The machines that bear the marks of a topology, of any lineage. */
+    /** Returns the machines that are tagged with a topology's name, of any lineage. */
     List<VirtualMachine> ofTopology(String topology) throws RemoteException, InterruptedException {
         List<VirtualMachine> ours = new ArrayList<>();
         for (Listed each : all) {
@@ -75,21 +76,21 @@ record VirtualMachines(VBoxManage box, List<Listed> all) {
         return ours;
     }
 
-    /** Whether a host is the only one that is left of those with the same owner. */
+    /** Returns whether a host is the only remaining host of its owner. */
     boolean isLast(HostTag tag) throws RemoteException, InterruptedException {
         Ownership owner = tag.owner();
         return ofTopology(owner.topology()).stream()
                 .noneMatch(other -> other.belongsTo(owner) && !other.id().equals(VBoxCommands.idOf(tag)));
     }
 
-    /** The ports that lead to machines, of those that do not run too. */
+    /** Returns the forwarded SSH ports of all machines, including those that are not running. */
     Set<Integer> sshPorts() throws RemoteException, InterruptedException {
         return readable().stream()
                 .flatMap(machine -> machine.sshPort().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** All but those whose files are gone, which stay in the list and tell nothing. */
+    /** Returns all machines except those whose files are missing, which stay in the list but cannot be inspected. */
     List<VirtualMachine> readable() throws RemoteException, InterruptedException {
         List<VirtualMachine> machines = new ArrayList<>();
         for (Listed each : all) {

@@ -5,7 +5,10 @@ import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.nio.file.Files;
 
-/** Removes a machine with all that was made for it, the machine itself last, so that it is found again until nothing is left. */
+/**
+ * Removes a machine and everything created for it. The machine itself goes last, so that an interrupted removal can
+ * find it again.
+ */
 record VmRemover(VBoxManage box, Site site) {
 
     void remove(VirtualMachine machine) throws RemoteException, InterruptedException {

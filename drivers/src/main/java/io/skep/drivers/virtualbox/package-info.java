@@ -1,4 +1,4 @@
-/** Hosts are virtual machines of VirtualBox on this machine. */
+/** The {@code virtualbox} driver. Its hosts are VirtualBox virtual machines on the machine that runs skep. */
 @NullMarked
 package io.skep.drivers.virtualbox;
 

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A SHA-256 or SHA-512 in hexadecimal, told apart by its length. */
+/** A SHA-256 or SHA-512 checksum in hexadecimal. Its length determines the algorithm. */
 record Checksum(String hex) {
 
     Checksum {
@@ -24,7 +24,7 @@ record Checksum(String hex) {
         return text.matches("[0-9a-fA-F]{64}|[0-9a-fA-F]{128}");
     }
 
-    /** What a list as of {@code sha512sum} says of a file. */
+    /** Finds a file's checksum in a list in the format of {@code sha512sum}. */
     static Optional<Checksum> listed(String lines, String name) {
         return lines.lines()
                 .map(line -> line.strip().split("\\s+\\*?", 2))
@@ -33,11 +33,10 @@ record Checksum(String hex) {
                 .findFirst();
     }
 
-    /** Fails when a file is another one. */
+    /** Throws a {@link UserError} if the file does not match this checksum. */
     void check(Path file, String source) {
         if (!matches(file)) {
-            throw new UserError("The image " + source + " is not the one its checksum is of (" + hex.substring(0, 12)
-                    + "...); correct checksum = or image =.");
+            throw new UserError("The image " + source + " does not match its checksum (" + hex.substring(0, 12) + "...). Correct the checksum or image setting.");
         }
     }
 
@@ -62,7 +61,7 @@ record Checksum(String hex) {
         try {
             return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no " + algorithm, missing);
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
         }
     }
 }

@@ -12,22 +12,26 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The disk image that virtual machines start from: a file of the user's, or one that is downloaded once into a folder of this machine.
- * Safe for several threads and processes.
+ * The disk image that virtual machines boot from: a local file, or a URL that is downloaded once into a local cache.
+ * Safe for concurrent use by threads and processes.
  *
- * @param source a file, or a URL with http or https
- * @param checksum SHA-256 or SHA-512 in hexadecimal, or the URL or file of a list such as {@code SHA512SUMS}; empty: not checked
+ * @param source a file path, or an http or https URL
+ * @param checksum a SHA-256 or SHA-512 checksum in hexadecimal, or the URL or path of a list such as {@code
+ *     SHA512SUMS}; if empty, the image is not verified
  */
 public record CloudImage(String source, Optional<String> checksum) {
 
     private static final String DEBIAN = "https://cloud.debian.org/images/cloud/trixie/latest/";
 
-    /** Debian 13 for Intel and AMD. */
+    /** Returns the Debian 13 image for amd64. */
     public static CloudImage debian() {
         return new CloudImage(DEBIAN + "debian-13-genericcloud-amd64.qcow2", Optional.of(DEBIAN + "SHA512SUMS"));
     }
 
-    /** Skep's folder for what is made once for all topologies of a user: {@code ~/.cache/skep}, or as XDG_CACHE_HOME says. */
+    /**
+     * Returns skep's cache directory, which all of a user's topologies share: {@code skep} in XDG_CACHE_HOME, or {@code
+     * ~/.cache/skep}.
+     */
     public static Path cache() {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(folder -> !folder.isEmpty())
@@ -36,22 +40,29 @@ public record CloudImage(String source, Optional<String> checksum) {
                 .resolve("skep");
     }
 
-    /** A short name for what the image is made of, for files that are made from it; another one once the user's file has changed. */
+    /**
+     * Returns a short ID of the image, for naming files that are derived from it. The ID changes when a local image
+     * file changes.
+     */
     public String id(Site site) {
         try {
             if (isRemote(source)) {
-                // What was fetched with another checksum, or with none, was never checked against this one.
+                // Include the checksum: a file downloaded with another checksum, or with none, was never verified
+                // against this one.
                 return Checksum.of("SHA-256", source + checksum.orElse("")).substring(0, 12);
             }
             Path file = existing(site);
             String state = file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
             return Checksum.of("SHA-256", state).substring(0, 12);
         } catch (IOException failed) {
-            throw new UserError("The image " + source + " cannot be read: " + failed.getMessage(), failed);
+            throw new UserError("Cannot read the image " + source + ": " + failed.getMessage(), failed);
         }
     }
 
-    /** The image as a file, whole and as its checksum says; downloaded into {@code folder} where it is not there yet. */
+    /**
+     * Returns the complete, verified image file. A remote image is downloaded into {@code directory} unless it is
+     * already there.
+     */
     public Path file(Site site, Path folder) throws RemoteException, InterruptedException {
         try {
             if (!isRemote(source)) {
@@ -68,7 +79,7 @@ public record CloudImage(String source, Optional<String> checksum) {
                 return file;
             });
         } catch (IOException failed) {
-            throw new RemoteException("The image " + source + " could not be fetched: " + reason(failed), true, failed);
+            throw new RemoteException("Cannot download the image " + source + ": " + reason(failed), true, failed);
         }
     }
 
@@ -79,15 +90,13 @@ public record CloudImage(String source, Optional<String> checksum) {
         String list = checksum.get();
         String lines = isRemote(list) ? Download.text(URI.create(list)) : Files.readString(site.path(list));
         return Optional.of(Checksum.listed(lines, name())
-                .orElseThrow(() -> new UserError("The list " + list + " has no checksum for " + name()
-                        + "; write the one of the image itself, or another image.")));
+                .orElseThrow(() -> new UserError("The checksum list " + list + " has no entry for " + name() + ". Set checksum to the image's own checksum, or use another image.")));
     }
 
     private Path existing(Site site) {
         Path file = site.path(source);
         if (!Files.isRegularFile(file)) {
-            throw new UserError("There is no image " + file
-                    + "; write image = with the path or URL of a cloud image, or leave it out for Debian's.");
+            throw new UserError("The image " + file + " does not exist. Set image = to the path or URL of a cloud image, or omit it to use Debian's.");
         }
         return file;
     }

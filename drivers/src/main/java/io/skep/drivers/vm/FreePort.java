@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Collection;
 
-/** Ports of this machine by which virtual machines are reached, below those that systems give to whoever connects. */
+/** Chooses local ports to forward to virtual machines, from a range below the operating system's ephemeral ports. */
 public final class FreePort {
 
     private static final int FIRST = 22000;
@@ -16,7 +16,9 @@ public final class FreePort {
 
     private FreePort() {}
 
-    /** One that nothing listens on and nobody has; where it is searched first depends on who it is for. */
+    /**
+     * Returns a port that is neither in use nor already assigned. The host's tag determines where the search starts.
+     */
     public static int choose(Collection<Integer> taken, HostTag whom) {
         int start = Math.floorMod(whom.hashCode(), MANY);
         for (int tried = 0; tried < MANY; tried++) {
@@ -28,7 +30,7 @@ public final class FreePort {
         throw new UserError("No port between " + FIRST + " and " + (FIRST + MANY) + " is free on this machine.");
     }
 
-    /** Whether nothing on this machine listens on a port. */
+    /** Returns whether nothing on this machine listens on a port. */
     public static boolean free(int port) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

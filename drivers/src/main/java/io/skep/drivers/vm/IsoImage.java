@@ -8,8 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A CD-ROM image with a label and some files in its root folder: ISO 9660 as ECMA-119 describes it, except that files keep their names as
- * they are, in small letters too, which every system reads and cloud-init needs. The same files give the same bytes.
+ * Builds a labeled CD-ROM image with a few files in its root directory. The format is ISO 9660 (ECMA-119), except that
+ * file names are kept unchanged, including lowercase letters. Every system reads such names, and cloud-init requires
+ * them. The same files always produce the same bytes.
  */
 public final class IsoImage {
 
@@ -23,18 +24,18 @@ public final class IsoImage {
     private final String label;
     private final SortedMap<String, byte[]> files = new TreeMap<>();
 
-    /** An image without files; the label has at most 32 letters. */
+    /** Creates an empty image. The label must have at most 32 characters. */
     public IsoImage(String label) {
         this.label = label;
     }
 
-    /** The same with one more file; all names together fill at most one sector, which is about thirty files. */
+    /** Adds a file. All directory records must fit in one sector, which allows about thirty files. */
     public IsoImage file(String name, String content) {
         files.put(name, content.getBytes(StandardCharsets.UTF_8));
         return this;
     }
 
-    /** The image's bytes. */
+    /** Returns the finished image. */
     public byte[] bytes() {
         int sectors =
                 FILES + files.values().stream().mapToInt(IsoImage::sectorsOf).sum();
@@ -66,7 +67,7 @@ public final class IsoImage {
         out.order(ByteOrder.LITTLE_ENDIAN).putInt(PATHS).putInt(0);
         out.order(ByteOrder.BIG_ENDIAN).putInt(PATHS + 1).putInt(0);
         out.put(entry(new byte[] {0}, ROOT, SECTOR, FOLDER));
-        // Volume set, publisher, preparer, application and three file names: none.
+        // Leave the volume set, publisher, preparer, application and three file identifiers blank.
         out.put(padded("", 4 * 128 + 3 * 37));
         for (int date = 0; date < 4; date++) {
             out.put(ascii("0".repeat(16))).put((byte) 0);
@@ -82,14 +83,14 @@ public final class IsoImage {
         out.order(order).put((byte) 1).put((byte) 0).putInt(ROOT).putShort((short) 1);
     }
 
-    /** What a folder tells of a file or folder. */
+    /** Returns the directory record of a file or directory. */
     private static byte[] entry(byte[] name, int sector, int size, byte flags) {
         int length = 33 + name.length + (name.length + 1) % 2;
         ByteBuffer out = ByteBuffer.allocate(length);
         out.put((byte) length).put((byte) 0);
         both(out, sector);
         both(out, size);
-        // 2000-01-01, so that the same files give the same image.
+        // Use the fixed date 2000-01-01, so that the image is reproducible.
         out.put(new byte[] {100, 1, 1, 0, 0, 0, 0});
         out.put(flags).put((byte) 0).put((byte) 0);
         both(out, (short) 1);

@@ -20,17 +20,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A folder of this computer that stands for one machine, for drivers that have nobody else to remember it: whose it is, and whatever its driver
- * writes besides, is in a file there that its owner alone may read. That file is the first of the folder and the last, so that whatever a kill
- * leaves is known for what it is. An {@link UserError} tells of folders that cannot be read or written.
+ * A local directory that represents one machine, for drivers that have no other place to record it. The machine's owner
+ * and the driver's other metadata are in a file that only the user can read. That file is created first and deleted
+ * last, so that anything a killed run leaves behind can be identified. Methods throw {@link UserError} if the directory
+ * cannot be read or written.
  *
- * @param marks all that is written; none in a folder that skep did not make
+ * @param marks the stored metadata; empty if skep did not create the directory
  */
 public record MachineDirectory(Path path, Entries marks) {
 
     private static final String FILE = "skep.json";
 
-    /** The name under which the file is written before it takes its own. */
+    /** The temporary name of the metadata file before it is renamed into place. */
     private static final String HALF = "." + FILE + ".new";
 
     private static final String TOPOLOGY = "topology";
@@ -38,21 +39,21 @@ public record MachineDirectory(Path path, Entries marks) {
     private static final String ADDRESS = "address";
     private static final String NAME = "name";
 
-    /** A folder as it is. */
+    /** Reads a directory's metadata. */
     public static MachineDirectory read(Path path) {
         Path file = path.resolve(FILE);
         try {
             return new MachineDirectory(
                     path, JsonDecoder.value(Files.readString(file)) instanceof Entries marks ? marks : Entries.NONE);
         } catch (NoSuchFileException unmarked) {
-            // Others may be removing it at this moment, so it is no use to ask first whether it is there.
+            // Another process may be removing the file, so checking for it first would not help.
             return new MachineDirectory(path, Entries.NONE);
         } catch (IOException failed) {
             throw new UserError("Cannot read " + file + ": " + failed.getMessage(), failed);
         }
     }
 
-    /** Those of all machines whose folders are in another, whatever topology they belong to. */
+    /** Returns all machine directories in a parent directory, across all topologies. */
     public static List<MachineDirectory> in(Path home) {
         if (!Files.isDirectory(home)) {
             return List.of();
@@ -68,7 +69,10 @@ public record MachineDirectory(Path path, Entries marks) {
         }
     }
 
-    /** Whether a folder that is there stands for nothing: its machine was removed, or a kill came before there was any. */
+    /**
+     * Returns whether an existing directory represents no machine, because the machine was removed or the run was
+     * killed before creating it.
+     */
     public static boolean isEmpty(Path path) {
         try (Stream<Path> files = Files.list(path)) {
             return files.allMatch(file -> file.endsWith(HALF));
@@ -77,13 +81,13 @@ public record MachineDirectory(Path path, Entries marks) {
         }
     }
 
-    /** The folder of a new machine, written down. */
+    /** Creates the directory of a new machine and saves its metadata. */
     public static MachineDirectory make(Path path, HostTag tag, Entries more) {
         try {
             Files.createDirectories(path);
             AtomicFile.forceFolderOf(path);
         } catch (IOException failed) {
-            throw new UserError("Cannot make " + path + ": " + failed.getMessage(), failed);
+            throw new UserError("Cannot create " + path + ": " + failed.getMessage(), failed);
         }
         return new MachineDirectory(path, Entries.NONE)
                 .marked(more.with(TOPOLOGY, Values.text(tag.owner().topology()))
@@ -92,14 +96,17 @@ public record MachineDirectory(Path path, Entries marks) {
                         .with(NAME, Values.text(tag.name())));
     }
 
-    /** The same with more marks, written down. */
+    /** Saves additional metadata and returns the updated directory. */
     public MachineDirectory marked(Entries more) {
         MachineDirectory changed = new MachineDirectory(path, marks.overlaidWith(more));
         AtomicFile.write(path.resolve(FILE), JsonEncoder.of(changed.marks).getBytes(StandardCharsets.UTF_8));
         return changed;
     }
 
-    /** Removes all that is in it, the marks last. Files may go by themselves meanwhile, as those of a machine that just ended do. */
+    /**
+     * Deletes the directory's contents, the metadata file last. Files may disappear concurrently, such as those of a
+     * machine that has just exited.
+     */
     public void empty() {
         Path record = path.resolve(FILE);
         try (Stream<Path> files = Files.list(path)) {
@@ -112,7 +119,7 @@ public record MachineDirectory(Path path, Entries marks) {
         }
     }
 
-    /** Whose it is; empty where skep did not make it. */
+    /** Returns the host tag, or empty if skep did not create the directory. */
     public Optional<HostTag> tag() {
         if (mark(NAME).isEmpty()) {
             return Optional.empty();
@@ -121,12 +128,12 @@ public record MachineDirectory(Path path, Entries marks) {
         return Optional.of(new HostTag(owner, Address.parse(mark(ADDRESS)), mark(NAME)));
     }
 
-    /** The folder's own name. */
+    /** Returns the directory's name. */
     public String name() {
         return path.getFileName().toString();
     }
 
-    /** What is written under a key; nothing where that is no text. */
+    /** Returns the metadata value for a key, or an empty string if it is missing or not a string. */
     public String mark(String key) {
         return Values.textOf(marks, key).orElse("");
     }

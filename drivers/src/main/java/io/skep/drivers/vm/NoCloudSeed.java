@@ -4,23 +4,24 @@ import io.skep.drivers.CloudInit;
 import java.util.Optional;
 
 /**
- * What a cloud image reads from a disk at its first start, where no cloud answers it: cloud-init's NoCloud source, a volume labelled
- * {@code cidata}. The disk holds the private half of the host's key, so only its owner may read it; it stays with the machine, which takes
- * itself for a copy without it.
+ * The seed for cloud-init's NoCloud data source: a volume labeled {@code cidata} that a cloud image reads on first boot
+ * when there is no metadata service. The volume contains the private host key, so only its owner may read it. It must
+ * stay attached, because without it the machine assumes that it is a clone.
  *
- * @param id of the machine as cloud-init sees it: with another one it sets the machine up again
+ * @param id the cloud-init instance ID; a new ID makes cloud-init configure the machine again
  * @param hostname the host's name
- * @param userData of {@link CloudInit}
- * @param lan the interfaces
+ * @param userData the user data from {@link CloudInit}
+ * @param lan the network interfaces
  */
 public record NoCloudSeed(String id, String hostname, String userData, Lan lan) {
 
     /**
-     * Two interfaces, told apart by their hardware addresses: one to the outside with DHCP, one to the other hosts.
+     * A machine's two network interfaces, matched by MAC address: one for external traffic with DHCP, and one for
+     * traffic between hosts.
      *
-     * @param outside hardware address, {@code 06:53:c0:a8:5e:0b}
-     * @param inside hardware address
-     * @param address among the hosts, with the length of the subnet's prefix: {@code 192.168.94.11/24}
+     * @param outside the external interface's MAC address, such as {@code 06:53:c0:a8:5e:0b}
+     * @param inside the internal interface's MAC address
+     * @param address the internal address with its prefix length, such as {@code 192.168.94.11/24}
      */
     public record Lan(String outside, String inside, String address) {
 
@@ -40,7 +41,7 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
         }
     }
 
-    /** The disk's bytes. */
+    /** Returns the seed as an ISO image. */
     public byte[] image() {
         return new IsoImage("cidata")
                 .file("meta-data", "instance-id: " + id + "\nlocal-hostname: " + hostname + "\n")
@@ -49,7 +50,7 @@ public record NoCloudSeed(String id, String hostname, String userData, Lan lan) 
                 .bytes();
     }
 
-    /** The same told more by a cloud-config of the driver's. */
+    /** Returns the user data, combined with the driver's additional cloud-config if there is one. */
     public static String userData(CloudInit cloudInit, Optional<String> besides) {
         return besides.map(cloudInit::userData).orElseGet(cloudInit::userData);
     }

@@ -10,8 +10,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Reads disk images of QEMU, in which clouds' images come; VirtualBox itself does not know all of them. Follows QEMU's
- * {@code docs/interop/qcow2.txt}, versions 2 and 3. Images that rest on others, encrypted ones and those with zstd or external data are refused.
+ * Reads QCOW2 disk images, the usual format of cloud images, because VirtualBox cannot read all of them. Follows QEMU's
+ * {@code docs/interop/qcow2.txt}, versions 2 and 3. Images with a backing file, encryption, zstd compression or
+ * external data are rejected.
  */
 public final class Qcow2 {
 
@@ -19,7 +20,7 @@ public final class Qcow2 {
     private static final long OFFSET = 0x00fffffffffffe00L;
     private static final long COMPRESSED = 1L << 62;
     private static final long ZERO = 1;
-    // Set while a program writes to the image: the contents can be read all the same.
+    // Set while a program has the image open for writing. The contents are still readable.
     private static final long DIRTY = 1;
 
     private final FileChannel file;
@@ -32,8 +33,7 @@ public final class Qcow2 {
         int version = header.getInt(4);
         boolean plain = header.getLong(8) == 0 && header.getInt(32) == 0;
         if (version < 2 || version > 3 || !plain || (version == 3 && (header.getLong(72) & ~DIRTY) != 0)) {
-            throw new IOException("it is a QCOW2 image of a kind that is not read here; make a plain one with:"
-                    + " qemu-img convert -O qcow2 OLD NEW");
+            throw new IOException("the image uses unsupported QCOW2 features. To convert it, run:" + " qemu-img convert -O qcow2 OLD NEW");
         }
         this.file = file;
         this.clusterBits = header.getInt(20);
@@ -41,14 +41,14 @@ public final class Qcow2 {
         this.first = read(file, header.getLong(40), header.getInt(36) * 8);
     }
 
-    /** Whether a file is such an image. */
+    /** Returns whether a file is a QCOW2 image. */
     public static boolean isOne(Path image) throws IOException {
         try (FileChannel file = FileChannel.open(image)) {
             return file.size() >= 104 && read(file, 0, 4).getInt(0) == MAGIC;
         }
     }
 
-    /** Writes what a disk holds into a file with holes, of the disk's size. */
+    /** Writes the disk's contents to a sparse raw file of the disk's size. */
     public static void unpack(Path image, Path raw) throws IOException {
         try (FileChannel file = FileChannel.open(image);
                 FileChannel out = FileChannel.open(
@@ -100,13 +100,13 @@ public final class Qcow2 {
             for (int done = 0; done < cluster.length; ) {
                 int more = inflater.inflate(cluster, done, cluster.length - done);
                 if (more == 0) {
-                    throw new IOException("the image is damaged: a part of it ends too early");
+                    throw new IOException("the image is corrupt: a compressed cluster is truncated");
                 }
                 done += more;
             }
             return ByteBuffer.wrap(cluster);
         } catch (DataFormatException damaged) {
-            throw new IOException("the image is damaged: " + damaged.getMessage(), damaged);
+            throw new IOException("the image is corrupt: " + damaged.getMessage(), damaged);
         }
     }
 
@@ -114,7 +114,7 @@ public final class Qcow2 {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, at + bytes.position()) < 0) {
-                throw new EOFException("the image is cut off");
+                throw new EOFException("the image is truncated");
             }
         }
         return bytes.flip();

@@ -53,7 +53,7 @@ class HostTypeTest {
     private final HostType type = new HostType();
 
     @BeforeEach
-    void use_the_fake_driver() {
+    void register_the_fake_driver() {
         Drivers.use(new FakeDriver(machines));
     }
 
@@ -94,7 +94,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_machine_that_answers_at_its_address_is_taken_up() throws Exception {
+    void imports_a_machine_that_responds_at_its_address() throws Exception {
         int port;
         try (java.net.ServerSocket machine = new java.net.ServerSocket(0)) {
             port = machine.getLocalPort();
@@ -106,7 +106,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_that_a_driver_finds_by_its_address_is_neither_moved_nor_taken_up() throws Exception {
+    void cannot_move_or_import_a_host_that_its_driver_identifies_by_resource_address() throws Exception {
         Address other = Address.of("host", "beta");
         Entries generic = HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "h"))))
                 .spec();
@@ -121,7 +121,7 @@ class HostTypeTest {
     }
 
     @Test
-    void hosts_that_bear_our_marks_are_listed_as_they_would_be_recorded() throws Exception {
+    void lists_tagged_hosts_as_owned_resources() throws Exception {
         machines.add(new HostTag(world.ownership(), ALPHA, "alpha"), Values.textEntries(Map.of("size", "big")));
 
         assertThat(type.ours(world)).singleElement().satisfies(owned -> {
@@ -133,7 +133,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_block_becomes_a_resource_whose_settings_are_parted_by_what_replaces() {
+    void splits_settings_by_whether_they_force_replacement() {
         Resource resource =
                 HostType.resource(item(ALPHA, "fake", Values.textEntries(Map.of("size", "small", "user", "ann"))));
         assertThat(resource.place()).isEqualTo("main.hcl:3:1");
@@ -147,7 +147,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_is_named_as_written_or_by_its_key_or_by_its_label() {
+    void names_a_host_by_its_name_attribute_key_or_label() {
         assertThat(HostType.nameOf(item(ALPHA, "fake", Entries.NONE))).isEqualTo("alpha");
         assertThat(HostType.nameOf(item(Address.each("host", "w", "charlie"), "fake", Entries.NONE)))
                 .isEqualTo("charlie");
@@ -166,18 +166,18 @@ class HostTypeTest {
     }
 
     @Test
-    void wrong_settings_are_reported_at_the_block() {
+    void reports_invalid_settings_at_the_block() {
         EvaluatedBlock item = item(ALPHA, "generic", Entries.of(Map.of("port", Values.number(0))));
         HostType.resource(item);
         assertThat(item.problems().list())
                 .singleElement()
                 .extracting(Diagnostic::toString)
                 .asString()
-                .startsWith("main.hcl:3:1: Wrong driver settings; host.alpha: port 0 is not between");
+                .startsWith("main.hcl:3:1: Invalid driver settings; host.alpha: port 0 is not between");
     }
 
     @Test
-    void a_host_needs_other_hosts_and_nothing_that_its_engine_loads() {
+    void a_host_depends_only_on_other_hosts() {
         Address bastion = Address.of("host", "bastion");
         EvaluatedBlock item = item(ALPHA, "fake", Entries.NONE);
         item.needs().add(Address.of("archive", "web"));
@@ -186,21 +186,21 @@ class HostTypeTest {
     }
 
     @Test
-    void an_unknown_driver_is_answered_with_those_there_are() {
+    void an_unknown_driver_error_lists_the_available_drivers() {
         assertThatThrownBy(() -> Drivers.named("labb"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("there are aws, digitalocean, fake, generic, google, jclouds, lab,");
+                .hasMessageContaining("Available drivers: aws, digitalocean, fake, generic, google, jclouds, lab,");
     }
 
     @Test
-    void every_drivers_settings_may_be_written_in_its_block() {
+    void exposes_the_schema_of_every_driver() {
         assertThat(Drivers.schemas().names()).contains("generic", "lab");
         assertThat(Drivers.schemas().schema("lab"))
                 .contains(Drivers.named("lab").settings());
     }
 
     @Test
-    void nothing_is_there_before_a_host_is_created_and_all_is_as_wanted_after() throws Exception {
+    void a_host_is_absent_before_creation_and_matches_its_spec_afterwards() throws Exception {
         Entries spec = wanted("size", "small");
         assertThat(look(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
         Entries outputs = make(spec);
@@ -210,7 +210,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_that_nobody_recorded_or_that_is_stopped_is_not_ready() throws Exception {
+    void a_host_that_is_stopped_or_not_in_the_state_is_not_ready() throws Exception {
         Entries spec = wanted();
         make(spec);
         assertThat(((Observed.Present) look(Optional.of(spec), Optional.empty()))
@@ -228,7 +228,7 @@ class HostTypeTest {
     }
 
     @Test
-    void what_the_machine_is_made_with_is_seen_on_it_rather_than_believed() throws Exception {
+    void refresh_reads_the_settings_from_the_machine() throws Exception {
         make(wanted("size", "small"));
         Entries other = wanted("size", "large");
         assertThat(((Observed.Present) look(Optional.of(other), Optional.of(other)))
@@ -246,13 +246,13 @@ class HostTypeTest {
     }
 
     @Test
-    void a_deleted_host_is_destroyed_and_a_forgotten_one_stays() throws Exception {
+    void destroys_a_deleted_host_and_keeps_a_forgotten_one() throws Exception {
         Entries spec = wanted();
         make(spec);
         assertThat(type.steps(new Change.Forget(ALPHA, "gone"), FakePlanned.nothing()))
                 .isEmpty();
         assertThat(type.steps(new Change.NoOp(ALPHA), FakePlanned.nothing())).isEmpty();
-        Step destroy = onlyStep(new Change.Delete(ALPHA, spec, "no longer wanted"));
+        Step destroy = onlyStep(new Change.Delete(ALPHA, spec, "no longer in the configuration"));
         assertThat(destroy.title()).isEqualTo("Destroy host alpha (fake)");
         destroy.run(world);
         destroy.run(world);
@@ -260,7 +260,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_replaced_host_is_destroyed_as_it_was_and_made_as_it_is_wanted() {
+    void replacement_destroys_with_the_old_settings_and_creates_with_the_new() {
         Change replace = new Change.Replace(ALPHA, wanted("size", "s"), wanted("size", "l"), List.of());
         assertThat(type.steps(replace, FakePlanned.nothing()))
                 .containsExactly(
@@ -269,7 +269,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_that_is_started_again_is_waited_for() {
+    void waits_for_a_host_that_is_restarted() {
         Difference stopped = new Difference("ready", Values.bool(false), Values.bool(true), false);
         Difference resized = new Difference("access.size", Values.text("s"), Values.text("l"), false);
 
@@ -282,7 +282,7 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_that_starts_again_for_a_setting_is_waited_for_too() {
+    void waits_for_a_host_that_reboots_for_a_changed_setting() {
         Entries spec = HostType.resource(item(ALPHA, "qemu", Entries.NONE)).spec();
         Difference larger = new Difference("access[\"memory\"]", Values.number(1), Values.number(2), false);
 
@@ -292,15 +292,15 @@ class HostTypeTest {
     }
 
     @Test
-    void a_machine_that_is_there_before_skep_is_adopted_and_let_go_of() {
+    void adopts_and_releases_an_existing_machine() {
         Entries spec = HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1"))))
                 .spec();
         assertThat(onlyStep(new Change.Create(ALPHA, spec, false)).title()).isEqualTo("Adopt host alpha (generic)");
-        assertThat(onlyStep(new Change.Delete(ALPHA, spec, "")).title()).isEqualTo("Let go of host alpha (generic)");
+        assertThat(onlyStep(new Change.Delete(ALPHA, spec, "")).title()).isEqualTo("Release host alpha (generic)");
     }
 
     @Test
-    void a_mended_way_to_reach_a_host_counts_in_the_very_next_look() throws Exception {
+    void corrected_access_settings_apply_to_the_next_refresh() throws Exception {
         Entries recorded = HostType.resource(
                         item(ALPHA, "generic", Values.textEntries(Map.of("address", "10.0.0.1", "key", "/wrong"))))
                 .spec();
@@ -314,21 +314,21 @@ class HostTypeTest {
     }
 
     @Test
-    void a_driver_that_is_not_set_up_hides_no_recorded_host() throws Exception {
+    void an_unavailable_driver_reports_a_host_in_the_state_as_unreachable() throws Exception {
         Drivers.use(failing(new DriverUnavailableException("no engine here")));
         assertThat(look(Optional.of(wanted()), Optional.empty())).isInstanceOf(Observed.Absent.class);
         assertThat(look(Optional.of(wanted()), Optional.of(wanted())))
-                .isEqualTo(new Observed.Unreachable("Cannot look for host alpha (driver fake): no engine here"));
+                .isEqualTo(new Observed.Unreachable("Cannot refresh host alpha (driver fake): no engine here"));
     }
 
     @Test
-    void a_driver_that_cannot_read_never_says_absent() throws Exception {
+    void a_failed_read_is_never_reported_as_absent() throws Exception {
         Drivers.use(failing(new RemoteException("access denied", false)));
         assertThat(look(Optional.of(wanted()), Optional.empty())).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
-    void secrets_are_resolved_only_when_a_host_is_made() throws Exception {
+    void resolves_secrets_only_when_creating_a_host() throws Exception {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.user", Entries.NONE));
         Step step = onlyStep(new Change.Create(
                 ALPHA,
@@ -344,7 +344,7 @@ class HostTypeTest {
     }
 
     @Test
-    void secrets_stay_secrets_where_a_host_is_only_adopted() throws Exception {
+    void leaves_secrets_unresolved_when_adopting_a_host() throws Exception {
         Value secret = new Value.Secret(Values.text("hush"), new Value.Source("var.pass", Entries.NONE));
         Entries settings = Entries.of(Map.of("address", Values.text("192.0.2.1"), "passphrase", secret));
         Step step = onlyStep(new Change.Create(
@@ -354,18 +354,18 @@ class HostTypeTest {
     }
 
     @Test
-    void a_host_behind_one_that_is_not_there_is_not_there_either_or_cannot_be_reached() throws Exception {
+    void a_host_behind_a_missing_jump_host_is_absent_or_unreachable() throws Exception {
         Value jump = new Value.Items(List.of(Values.textEntries(Map.of("host", "gate"))));
         Entries settings = Entries.of(Map.of("address", Values.text("10.0.0.3"), "jump", jump));
         Entries spec = HostType.resource(item(ALPHA, "generic", settings)).spec();
 
         assertThat(look(Optional.of(spec), Optional.empty())).isInstanceOf(Observed.Absent.class);
         assertThat(look(Optional.of(spec), Optional.of(spec)))
-                .isEqualTo(new Observed.Unreachable("The way to host alpha leads through host.gate, which is not there"));
+                .isEqualTo(new Observed.Unreachable("Host alpha is reached through host.gate, which does not exist"));
     }
 
     @Test
-    void what_is_no_longer_said_of_the_access_is_told_as_nothing() throws Exception {
+    void clears_the_outputs_of_unset_access_settings() throws Exception {
         Step step = onlyStep(new Change.Create(
                 ALPHA,
                 HostType.resource(item(ALPHA, "generic", Values.textEntries(Map.of("address", "192.0.2.1"))))
@@ -378,7 +378,7 @@ class HostTypeTest {
     }
 
     @Test
-    void the_specs_schema_replaces_for_another_driver_name_or_machine() {
+    void changing_the_driver_name_or_machine_settings_forces_replacement() {
         assertThat(type.schema().attributes().stream()
                         .filter(Attribute::replaces)
                         .map(Attribute::name))

@@ -22,7 +22,7 @@ class PowerHostTest {
     private final FakeWorld world = new FakeWorld();
 
     @BeforeEach
-    void use_the_fake_driver() {
+    void register_the_fake_driver() {
         Drivers.use(new FakeDriver(machines));
     }
 
@@ -31,7 +31,7 @@ class PowerHostTest {
     }
 
     @Test
-    void a_host_is_turned_off_and_where_it_is_reached_is_learned_once_it_is_on() throws Exception {
+    void powers_a_host_off_and_returns_its_endpoint_after_powering_it_on() throws Exception {
         Entries made = new CreateHost(ALPHA, "fake", "alpha", Entries.NONE).run(world);
 
         assertThat(step("fake", Power.OFF).run(world)).isEqualTo(Entries.NONE);
@@ -42,7 +42,7 @@ class PowerHostTest {
     }
 
     @Test
-    void a_host_that_is_gone_is_not_made_anew() {
+    void does_not_recreate_a_missing_host() {
         assertThatThrownBy(() -> step("fake", Power.ON).run(world))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("skep apply");
@@ -50,10 +50,10 @@ class PowerHostTest {
     }
 
     @Test
-    void of_a_driver_that_cannot_do_it_one_is_told_what_to_do_instead() {
+    void suggests_an_alternative_if_the_driver_has_no_power_control() {
         assertThatThrownBy(() -> step("generic", Power.OFF))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("Host alpha cannot be turned off and on from here: its driver, generic")
+                .hasMessageContaining("skep cannot power host alpha off or on: the generic driver")
                 .hasMessageContaining("skep drain alpha");
     }
 }

@@ -6,7 +6,7 @@ import io.skep.plans.remote.RemoteException;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs docker commands and dies after a number of those that change something. */
+/** Runs docker commands and simulates a killed process after a given number of mutating commands. */
 final class DyingDocker implements DockerCli {
 
     private static final Set<String> READING = Set.of("ps", "inspect", "context", "image", "logs");

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** An engine in memory that understands exactly the commands of {@link LabCommands}, and remembers every line. */
+/** An in-memory engine that supports exactly the commands of {@link LabCommands} and records every command line. */
 final class FakeDocker implements DockerCli {
 
     static final class Container {

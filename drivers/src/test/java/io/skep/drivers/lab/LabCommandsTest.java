@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Every docker command as one would type it. */
+/** Tests the exact command line of every docker command. */
 class LabCommandsTest {
 
     private static final HostTag TAG =
@@ -38,7 +38,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void a_host_is_an_unprivileged_container_with_its_own_control_groups() {
+    void a_host_is_an_unprivileged_container_with_its_own_cgroups() {
         assertThat(create(Entries.NONE, false))
                 .isEqualTo("docker create --name shop-charlie --hostname charlie"
                         + " --label 'io.skep.address=host.worker[\"charlie\"]'"
@@ -57,7 +57,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void limits_disk_ports_and_a_fixed_address_are_passed_on() {
+    void passes_limits_disk_ports_and_a_fixed_address() {
         Entries settings = Entries.of(Map.of(
                 "memory", Values.number(536870912),
                 "cpus", new Numeric(new BigDecimal("1.50")),
@@ -72,7 +72,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void a_host_that_has_an_engine_from_the_start_says_so() {
+    void labels_a_host_with_a_preinstalled_engine() {
         assertThat(create(Entries.of(Map.of("with_engine", Values.bool(true))), false))
                 .contains(" --label io.skep.topology=shop --label io.skep.with-engine=true --network n1 ");
         assertThat(LabCommands.build("skep-host:bookworm-0-engine-0", new byte[0]))
@@ -80,7 +80,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void a_host_with_a_kernel_of_its_own_has_disks_in_a_volume_and_is_told_its_sizes() {
+    void a_host_with_its_own_kernel_gets_a_disk_volume_and_size_variables() {
         String create = create(
                 Entries.of(Map.of(
                         "system", Values.text("debian:trixie"),
@@ -99,7 +99,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void networks_are_marked_and_listed_with_their_marks() {
+    void networks_are_labeled_and_listed_with_their_labels() {
         assertThat(LabCommands.createNetwork("skep-shop", TAG, Optional.empty()))
                 .hasToString("docker network create --driver bridge --label 'io.skep.address=host.worker[\"charlie\"]'"
                         + " --label io.skep.lineage=0b1c --label io.skep.topology=shop skep-shop");
@@ -125,7 +125,7 @@ class LabCommandsTest {
         assertThat(LabCommands.lastLines("c1")).hasToString("docker logs --tail 10 c1");
         assertThat(LabCommands.facts("c1").toString())
                 .startsWith("docker inspect --type container --format 'id={{.Id}}\nstatus={{.State.Status}}\n")
-                // A label that is not there would be printed as "<no value>".
+                // A missing label would otherwise be printed as "<no value>".
                 .contains("\nwith-engine={{with index .Config.Labels \"io.skep.with-engine\"}}{{.}}{{end}}\n")
                 .endsWith("disk={{index .HostConfig.Tmpfs \"/var/lib/docker\"}}\n"
                         + "{{range .Config.Env}}{{println .}}{{end}}' c1");
@@ -142,7 +142,7 @@ class LabCommandsTest {
     }
 
     @Test
-    void the_engine_and_its_abilities_are_asked_for() {
+    void queries_the_engine_endpoint_images_and_capabilities() {
         assertThat(LabCommands.engine()).hasToString("docker context inspect --format '{{.Endpoints.docker.Host}}'");
         assertThat(LabCommands.hasImage("skep-host:bookworm-0"))
                 .hasToString("docker image ls --quiet skep-host:bookworm-0");

@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** The lab driver keeps the contract, and more, on an engine in memory. */
+/** Runs the driver contract and lab-specific tests against an in-memory engine. */
 class LabDriverTest extends PoweredContract {
 
     private static final Map<String, Value> OWN =
@@ -65,7 +65,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_is_made_by_six_commands_in_this_order_and_no_key_stands_in_any() throws Exception {
+    void creates_a_host_with_commands_in_order_and_no_private_key_in_any_of_them() throws Exception {
         create("alpha", Map.of());
         List<String> changing = docker.lines.stream()
                 .filter(line -> line.matches("docker (network create|create|cp|start|rm).*"))
@@ -78,7 +78,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_with_an_engine_come_from_an_image_that_is_made_once_from_the_plain_one() throws Exception {
+    void builds_the_engine_image_once_from_the_base_image() throws Exception {
         Found host = create("alpha", Map.of("with_engine", Values.bool(true)));
         create("beta", Map.of("with_engine", Values.bool(true)));
         create("gamma", Map.of("with_engine", Values.bool(false)));
@@ -98,7 +98,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_are_listed_by_their_marks_without_any_record() throws Exception {
+    void lists_hosts_by_their_labels_without_the_state() throws Exception {
         Found host = create("alpha", Map.of());
 
         assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
@@ -108,7 +108,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void the_last_host_takes_the_network_and_the_login_key_with_it_and_leaves_other_files() throws Exception {
+    void destroying_the_last_host_removes_the_network_and_login_key_but_no_other_files() throws Exception {
         create("alpha", Map.of());
         Files.createDirectories(sites().ownFolder().resolve("keys"));
         Files.writeString(sites().ownFolder().resolve("keys/other"), "not ours");
@@ -120,7 +120,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void many_hosts_made_and_destroyed_at_once_share_one_network_and_leave_nothing() throws Exception {
+    void concurrently_created_and_destroyed_hosts_share_one_network_and_leave_nothing() throws Exception {
         Driver one = driver();
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -151,7 +151,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void on_a_remote_engine_a_host_is_reached_by_a_published_port_and_gets_what_can_be_granted() throws Exception {
+    void a_host_on_a_remote_engine_uses_a_published_port_and_only_grantable_capabilities() throws Exception {
         docker.url = "ssh://root@farm.example";
         Found host = create("alpha", Map.of());
         assertThat(host.endpoint()).map(Endpoint::address).contains("farm.example");
@@ -165,7 +165,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void of_hosts_whose_containers_were_removed_by_hand_only_the_network_is_left() throws Exception {
+    void reports_the_leftover_network_after_containers_are_removed_by_hand() throws Exception {
         create("alpha", Map.of());
         create("beta", Map.of());
         docker.containers.clear();
@@ -191,7 +191,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_paused_host_is_resumed_and_one_off_its_network_is_put_back() throws Exception {
+    void unpauses_and_reconnects_a_host() throws Exception {
         Found host = create("alpha", Map.of());
         docker.container(host.id()).status = "paused";
         docker.container(host.id()).network = "";
@@ -211,7 +211,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_that_dies_at_once_fails_with_its_last_lines() {
+    void a_host_that_exits_immediately_fails_with_its_last_log_lines() {
         docker.statusAfterStart = "restarting";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(RemoteException.class)
@@ -220,7 +220,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_with_a_kernel_of_its_own_is_made_once_its_kernel_runs() throws Exception {
+    void waits_for_the_kernel_of_a_host_with_its_own_kernel() throws Exception {
         Found host = create("alpha", OWN);
         assertThat(host.settings().get("kernel")).isEqualTo(Values.text("own"));
         assertThat(docker.lines)
@@ -230,7 +230,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_kernel_that_cannot_start_fails_with_what_it_misses() {
+    void reports_why_a_kernel_cannot_start() {
         docker.console = "Booting\n" + KernelBoot.REFUSED + "/tmp must be a tmpfs from which programs run\n";
         assertThatThrownBy(() -> create("alpha", OWN))
                 .isInstanceOf(RemoteException.class)
@@ -238,7 +238,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_with_a_kernel_of_its_own_that_is_put_back_on_its_network_starts_anew() throws Exception {
+    void restarts_a_host_with_its_own_kernel_after_reconnecting_it() throws Exception {
         Found host = create("alpha", OWN);
         docker.container(host.id()).network = "";
         assertThat(create("alpha", OWN)).isEqualTo(host);
@@ -246,7 +246,7 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_that_want_different_subnets_of_one_network_are_refused() throws Exception {
+    void rejects_hosts_with_different_subnets() throws Exception {
         create("alpha", Map.of("subnet", Values.text("10.10.10.0/24")));
         assertThatThrownBy(() -> create("beta", Map.of("subnet", Values.text("10.20.0.0/16"))))
                 .isInstanceOf(UserError.class)
@@ -255,9 +255,9 @@ class LabDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_network_that_skep_did_not_make_is_refused_and_kept() {
+    void rejects_and_keeps_a_network_that_skep_did_not_create() {
         docker.run(DockerCommand.of("network", "create", "--driver", "bridge", "skep-" + topology));
-        assertThatThrownBy(() -> create("alpha", Map.of())).hasMessageContaining("skep did not make it");
+        assertThatThrownBy(() -> create("alpha", Map.of())).hasMessageContaining("skep did not create it");
         assertThat(docker.networks).hasSize(1);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The small parts of the lab driver, each alone. */
+/** Unit tests for the small classes of the lab driver. */
 class LabPartsTest {
 
     @TempDir
@@ -51,7 +51,7 @@ class LabPartsTest {
         "tcp://10.0.0.5:2376, false, 10.0.0.5",
         "ssh://root@farm.example, false, farm.example",
     })
-    void an_engine_is_here_or_elsewhere(String url, boolean here, String host) {
+    void distinguishes_local_and_remote_engines(String url, boolean here, String host) {
         assertThat(new DockerEndpoint(url).here()).isEqualTo(here);
         assertThat(new DockerEndpoint(url).host()).isEqualTo(host);
     }
@@ -64,7 +64,7 @@ class LabPartsTest {
     }
 
     @Test
-    void marks_are_read_where_some_are_missing() {
+    void parses_objects_with_missing_labels() {
         assertThat(LabeledObject.read("c1\tshop\t0b1c\thost.a\tshop-a\nc2\t\t\t\tweb"))
                 .containsExactly(
                         new LabeledObject("c1", "shop", "0b1c", "host.a", "shop-a"), new LabeledObject("c2", "", "", "", "web"));
@@ -72,7 +72,7 @@ class LabPartsTest {
     }
 
     @Test
-    void what_a_container_was_made_with_is_seen_again() {
+    void reads_the_settings_back_from_a_container() {
         LabHost host = LabHost.read("""
                 id=c1
                 status=running
@@ -96,7 +96,7 @@ class LabPartsTest {
     }
 
     @Test
-    void a_kernel_of_its_own_and_the_sizes_it_was_given_are_seen_again() {
+    void reads_the_own_kernel_and_its_sizes_back_from_a_container() {
         LabHost host = LabHost.read("""
                 id=c1
                 status=running
@@ -120,7 +120,7 @@ class LabPartsTest {
     }
 
     @Test
-    void a_kernel_of_its_own_wants_trixie_and_enough_memory() {
+    void an_own_kernel_requires_trixie_and_enough_memory() {
         assertThat(LabSettings.problems(Values.textEntries(Map.of("kernel", "own", "system", "debian:bookworm"))))
                 .singleElement()
                 .asString()
@@ -137,13 +137,13 @@ class LabPartsTest {
     }
 
     @Test
-    void names_hold_only_what_docker_allows() {
+    void container_names_contain_only_characters_that_docker_allows() {
         HostTag tag = new HostTag(new Ownership("My shop/2", "l"), Address.of("host", "a"), "web_1");
         assertThat(LabContainers.nameFor(tag)).isEqualTo("My-shop-2-web_1");
     }
 
     @Test
-    void settings_have_a_default_system_and_say_what_is_wrong() {
+    void settings_have_a_default_system_and_are_validated() {
         assertThat(LabSettings.of(Entries.NONE).suite()).isEqualTo("bookworm");
         assertThat(LabSettings.problems(Values.textEntries(Map.of("address", "10.0.0.2"))))
                 .singleElement()
@@ -151,12 +151,12 @@ class LabPartsTest {
                 .contains("subnet");
         assertThat(LabSettings.problems(
                         Entries.of(Map.of("publish_ports", Values.texts(List.of("80", "8080:80/tcp", "web"))))))
-                .containsExactly("publish_ports: \"web\" is not a port; one looks like \"8080:80\".");
+                .containsExactly("publish_ports: \"web\" is not a valid port mapping. Use a value such as \"8080:80\".");
     }
 
     @ParameterizedTest
     @EnumSource
-    void the_script_that_makes_the_image_by_hand_gives_it_the_same_name(LabKernel kernel) throws Exception {
+    void the_manual_build_script_uses_the_same_image_name(LabKernel kernel) throws Exception {
         Path script = Path.of(System.getProperty("skep.home"), "bin", "lab-image.sh");
         CommandResult output = LocalProcess.quiet(
                         List.of("bash", script.toString(), "--name", "trixie", kernel.word()), Duration.ofSeconds(10))

@@ -51,7 +51,7 @@ class LabSetupTest {
     }
 
     @Test
-    void nothing_is_offered_where_it_could_not_help() throws Exception {
+    void offers_no_setup_when_it_could_not_help() throws Exception {
         DockerCli unreachable = _ -> {
             throw new RemoteException("connection refused", false);
         };

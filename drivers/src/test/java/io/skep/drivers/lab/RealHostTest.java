@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a lab host is like once it runs, seen through OpenSSH's own client. */
+/** Tests a running lab host through the OpenSSH client. */
 @Tag("slow")
 @Tag("hosts")
 class RealHostTest {
@@ -46,7 +46,7 @@ class RealHostTest {
     }
 
     @AfterEach
-    void leave_nothing() throws Exception {
+    void clean_up() throws Exception {
         driver.destroy(sites().site(Map.of()), sites().tag("alpha"));
         assertThat(docker.need(LabCommands.containers())).doesNotContain(topology);
         assertThat(docker.need(LabCommands.networks("skep-" + topology))).isEmpty();
@@ -55,7 +55,7 @@ class RealHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"debian:bookworm", "debian:trixie"})
-    void it_proves_itself_with_the_key_that_skep_made_and_runs_systemd(String system) throws Exception {
+    void presents_the_generated_host_key_and_runs_systemd(String system) throws Exception {
         Found host = create(Map.of("system", Values.text(system)));
         assertThat(ssh(host, "systemctl is-system-running --wait; hostname; . /etc/os-release; echo $VERSION_CODENAME"))
                 .isEqualTo("running\nalpha\n" + system.substring("debian:".length()) + "\n");
@@ -64,7 +64,7 @@ class RealHostTest {
     }
 
     @Test
-    void it_comes_back_as_itself_after_a_reboot_and_after_a_restart_from_outside() throws Exception {
+    void keeps_its_identity_across_a_reboot_and_a_container_restart() throws Exception {
         Found host = create(Map.of());
         String before = ssh(
                 host, "cat /etc/machine-id; touch /root/kept; systemctl show --property UserspaceTimestampMonotonic");
@@ -87,7 +87,7 @@ class RealHostTest {
     }
 
     @Test
-    void a_host_that_was_stopped_or_whose_login_key_was_lost_is_not_ready_until_it_is_created_again() throws Exception {
+    void a_stopped_host_with_a_lost_login_key_is_not_ready_until_create_runs_again() throws Exception {
         Found host = create(Map.of());
         docker.need(DockerCommand.of("stop", "--time", "1", host.id()));
         new LoginKey(sites().site(Map.of()), "lab").remove();
@@ -99,7 +99,7 @@ class RealHostTest {
     }
 
     @Test
-    void one_with_a_kernel_of_its_own_has_a_disk_of_its_size_and_keeps_it_over_a_restart_and_a_power_cut()
+    void a_host_with_its_own_kernel_keeps_its_disk_across_a_restart_and_a_power_loss()
             throws Exception {
         Found host = create(Map.of(
                 "system", Values.text("debian:trixie"),
@@ -142,7 +142,7 @@ class RealHostTest {
     private String ssh(Found host, String command) throws Exception {
         for (int tries = 0; ; tries++) {
             CommandResult output = attempt(host, command);
-            // 255 is ssh's own failure: the host still boots.
+            // Exit status 255 comes from ssh itself and means that the host is still booting.
             if (output.exit() != 255 || tries == 900) {
                 assertThat(output.exit()).as(output.err()).isLessThan(2);
                 return output.out();

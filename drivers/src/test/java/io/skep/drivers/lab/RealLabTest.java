@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
-/** The lab driver keeps the contract on a real engine. */
+/** Runs the driver contract for the lab driver against a real engine. */
 @Tag("slow")
 @Tag("hosts")
 class RealLabTest extends PoweredContract {
@@ -53,7 +53,7 @@ class RealLabTest extends PoweredContract {
     }
 
     @AfterEach
-    void leave_nothing() throws Exception {
+    void clean_up() throws Exception {
         docker.run(DockerCommand.of("rm", "--force", "--volumes", topology + "-alpha", topology + "-beta"));
         docker.run(DockerCommand.of("network", "rm", "skep-" + topology));
         assertThat(ours()).isEmpty();

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Others' plugins, used by a skep that is killed after a number of acts; the plugin at work then goes on without it. */
+/**
+ * Wraps plugins to simulate skep being killed after a given number of operations. The running plugin then continues
+ * without skep.
+ */
 record DyingPlugins(Plugins others, AtomicInteger left) implements Plugins {
 
     @Override
@@ -54,7 +57,10 @@ record DyingPlugins(Plugins others, AtomicInteger left) implements Plugins {
             plugin.configure(options);
         }
 
-        /** Not an act on the cloud, but the last moment before there is one. */
+        /**
+         * Counts as an operation although it changes nothing in the cloud, because it is the last moment before a
+         * change.
+         */
         @Override
         public void check() throws RemoteException {
             plugin.check();
@@ -64,7 +70,7 @@ record DyingPlugins(Plugins others, AtomicInteger left) implements Plugins {
         @Override
         public void create(Consumer<String> learned) throws RemoteException {
             plugin.create(config -> {});
-            acted("create, of which nothing was learned");
+            acted("create, before any config was reported");
             learned.accept(plugin.config());
             acted("create");
         }

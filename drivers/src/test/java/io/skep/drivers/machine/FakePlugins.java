@@ -13,16 +13,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The plugin {@code folder} in memory. Its cloud knows machines by ids only, and a process of it goes on until it is ended. */
+/**
+ * An in-memory version of the {@code folder} plugin. Its cloud knows machines only by ID, and each process runs until
+ * it is terminated.
+ */
 final class FakePlugins implements Plugins {
 
-    /** What each machine is doing, by its id. */
+    /** The state of each machine, by ID. */
     final Map<String, Plugin.Power> machines = new TreeMap<>();
 
-    /** What the plugins were asked for, in order. */
+    /** The calls that the plugins received, in order. */
     final List<String> calls = new ArrayList<>();
 
-    /** What they do not do, with spaces between. */
+    /** The calls that fail, separated by spaces. */
     String refuses = "";
 
     private final Map<Entries, Running> processes = new TreeMap<>(java.util.Comparator.comparing(Entries::toString));
@@ -60,7 +63,7 @@ final class FakePlugins implements Plugins {
         private void called(String what) throws RemoteException {
             calls.add(what);
             if (List.of(refuses.split(" ")).contains(what)) {
-                throw new RemoteException("The plugin folder says: no", false);
+                throw new RemoteException("The plugin folder failed: no", false);
             }
         }
 
@@ -150,7 +153,7 @@ final class FakePlugins implements Plugins {
         public Power power() throws RemoteException {
             Power power = machines.get(id());
             if (power == null) {
-                throw new RemoteException("The plugin folder says: there is no such machine", false);
+                throw new RemoteException("The plugin folder failed: there is no such machine", false);
             }
             return power;
         }

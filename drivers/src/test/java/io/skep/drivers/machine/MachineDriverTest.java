@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract, and more, with a plugin in memory and real folders. */
+/** Runs the driver contract and driver-specific tests with an in-memory plugin and real directories. */
 class MachineDriverTest extends PoweredContract {
 
     private final FakePlugins plugins = new FakePlugins();
@@ -75,7 +75,7 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_plugin_is_told_what_is_written_or_in_the_environment_or_usual() throws Exception {
+    void sends_configured_environment_and_default_values_to_the_plugin() throws Exception {
         create(Map.of("folder-size", Values.text("9")));
 
         assertThat(record())
@@ -90,13 +90,13 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void an_option_that_the_plugin_does_not_know_is_refused_before_anything_is_made() throws Exception {
+    void rejects_an_unknown_option_before_creating_anything() throws Exception {
         Entries wrong = Entries.of(settings(Map.of("folder-sise", Values.number(1), "folder-size", Values.text("x"))));
 
         assertThat(driver().problems(wrong))
                 .containsExactly(
                         "The plugin folder has no option \"folder-sise\". Did you mean \"folder-size\"?",
-                        "The option \"folder-size\" is a whole number.");
+                        "The option \"folder-size\" must be a whole number.");
         assertThatThrownBy(() -> create(Map.of("folder-sise", Values.number(1))))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("folder-sise");
@@ -107,18 +107,18 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void what_a_failed_creation_left_is_removed_at_once() {
+    void removes_the_leftovers_of_a_failed_creation_immediately() {
         plugins.refuses = "create";
 
         assertThatThrownBy(() -> create(Map.of()))
                 .isInstanceOf(RemoteException.class)
-                .hasMessage("The plugin folder says: no");
+                .hasMessage("The plugin folder failed: no");
         assertThat(objects()).isZero();
         assertThat(plugins.running()).isZero();
     }
 
     @Test
-    void a_failed_creation_whose_rest_cannot_be_removed_now_is_removed_later() throws Exception {
+    void destroy_removes_leftovers_that_a_failed_creation_could_not() throws Exception {
         plugins.refuses = "create remove";
         assertThatThrownBy(() -> create(Map.of())).isInstanceOf(RemoteException.class);
         assertThat(plugins.machines).hasSize(1);
@@ -129,7 +129,7 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_machine_that_was_refused_before_it_was_made_is_not_removed_by_the_plugin() throws Exception {
+    void does_not_call_remove_after_a_failed_pre_create_check() throws Exception {
         plugins.refuses = "check";
         assertThatThrownBy(() -> create(Map.of())).isInstanceOf(RemoteException.class);
 
@@ -139,7 +139,7 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_machine_that_was_stopped_is_started_by_the_next_creation() throws Exception {
+    void create_starts_a_stopped_machine() throws Exception {
         Found host = create(Map.of());
         plugins.machines.replaceAll((id, power) -> Plugin.Power.STOPPED);
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -151,10 +151,10 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void of_a_machine_made_on_another_computer_nothing_is_said() throws Exception {
+    void reports_a_machine_created_on_another_computer_as_unavailable() throws Exception {
         assertThatThrownBy(() -> driver().find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(DriverUnavailableException.class)
-                .hasMessageContaining("copy the folder " + machineFolder());
+                .hasMessageContaining("copy the directory " + machineFolder());
         create(Map.of());
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -162,12 +162,12 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_machine_that_its_plugin_cannot_remove_stays_recorded() throws Exception {
+    void keeps_the_metadata_of_a_machine_that_its_plugin_cannot_remove() throws Exception {
         create(Map.of());
         plugins.refuses = "remove";
         assertThatThrownBy(() -> driver().destroy(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("empty the folder " + machineFolder());
+                .hasMessageContaining("empty the directory " + machineFolder());
 
         plugins.refuses = "";
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -175,7 +175,7 @@ class MachineDriverTest extends PoweredContract {
     }
 
     @Test
-    void machines_of_a_topology_are_listed_by_what_is_written_of_them() throws Exception {
+    void lists_the_machines_of_a_topology_from_their_metadata() throws Exception {
         Found host = create(Map.of());
 
         assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {

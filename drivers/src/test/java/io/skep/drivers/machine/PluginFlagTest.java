@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What may be written for a plugin's options, and what the environment may say. */
+/** Tests how plugin options are converted from the configuration and the environment. */
 class PluginFlagTest {
 
     private static PluginFlag flag(PluginFlag.Kind kind) {
@@ -17,7 +17,7 @@ class PluginFlagTest {
     }
 
     @Test
-    void values_are_taken_as_a_command_line_would_take_them() {
+    void converts_values_as_a_command_line_would() {
         assertThat(flag(PluginFlag.Kind.TEXT).read(Values.number(5))).contains(Values.text("5"));
         assertThat(flag(PluginFlag.Kind.WHOLE).read(Values.text("-5"))).contains(Values.number(-5));
         assertThat(flag(PluginFlag.Kind.TRUTH).read(Values.text("True"))).contains(Values.bool(true));
@@ -27,7 +27,7 @@ class PluginFlagTest {
     }
 
     @Test
-    void what_does_not_fit_is_nothing() {
+    void rejects_values_of_the_wrong_type() {
         assertThat(flag(PluginFlag.Kind.TEXT).read(Values.texts(List.of("a")))).isEmpty();
         assertThat(flag(PluginFlag.Kind.WHOLE).read(Values.text("five"))).isEmpty();
         assertThat(flag(PluginFlag.Kind.TRUTH).read(Values.number(1))).isEmpty();
@@ -36,7 +36,7 @@ class PluginFlagTest {
     }
 
     @Test
-    void the_first_variable_that_is_set_counts() {
+    void uses_the_first_variable_that_is_set() {
         assertThat(flag(PluginFlag.Kind.TEXT).from(Map.of("FIRST", "", "SECOND", "b")))
                 .contains(Values.text("b"));
         assertThat(flag(PluginFlag.Kind.TEXTS).from(Map.of("FIRST", "a, b"))).contains(Values.texts(List.of("a", "b")));
@@ -44,7 +44,7 @@ class PluginFlagTest {
     }
 
     @Test
-    void the_strongest_host_key_is_learned() {
+    void picks_the_strongest_host_key() {
         String said = """
                 # 192.0.2.1:22 SSH-2.0-OpenSSH_9.2
                 [192.0.2.1]:2222 ssh-rsa AAAAB3

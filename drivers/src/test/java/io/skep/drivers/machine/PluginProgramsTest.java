@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of programs that are missing, or are no plugins. */
+/** Tests the errors for executables that are missing or are not plugins. */
 class PluginProgramsTest {
 
     @TempDir
@@ -28,31 +28,31 @@ class PluginProgramsTest {
     }
 
     @Test
-    void a_plugin_that_is_not_there_is_named_by_its_file() {
-        fails("linode", "There is no docker-machine-driver-linode on the PATH; install it");
-        fails("softlayer", "docker-machine-driver-softlayer", "and no docker-machine");
+    void names_the_executable_of_a_missing_plugin() {
+        fails("linode", "Cannot find docker-machine-driver-linode on the PATH. Install the plugin");
+        fails("softlayer", "docker-machine-driver-softlayer", "or docker-machine, which includes");
     }
 
     @Test
-    void docker_machine_holds_its_own_drivers_and_no_others() throws IOException {
+    void docker_machine_provides_only_its_core_drivers() throws IOException {
         program("docker-machine", "echo for $MACHINE_PLUGIN_DRIVER_NAME with $MACHINE_PLUGIN_TOKEN");
 
-        fails("softlayer", "it is no plugin, as its first words are: for softlayer with 42");
+        fails("softlayer", "it is not a Docker Machine plugin. Its first line of output is: for softlayer with 42");
         assertThat(new PluginPrograms("/nowhere::" + folder).has("linode")).isFalse();
     }
 
     @Test
-    void skep_under_the_name_of_docker_machine_holds_no_drivers() throws IOException {
+    void skep_linked_as_docker_machine_provides_no_drivers() throws IOException {
         program("skep", "echo skep");
         Files.createSymbolicLink(folder.resolve("docker-machine"), folder.resolve("skep"));
 
-        fails("softlayer", "There is no docker-machine-driver-softlayer on the PATH, and no docker-machine");
+        fails("softlayer", "Cannot find docker-machine-driver-softlayer on the PATH, or docker-machine");
     }
 
     @Test
-    void a_plugin_that_ends_at_once_is_quoted() throws IOException {
+    void reports_the_error_output_of_a_plugin_that_exits_immediately() throws IOException {
         program("docker-machine-driver-linode", "echo no library >&2; exit 3");
 
-        fails("linode", "does not work: it ended at once, and its last words were: no library");
+        fails("linode", "): it exited immediately. Its last error output was: no library");
     }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract with a plugin written in Go, {@code src/test/go}, which {@code ./dev plugins} builds. */
+/** Runs the driver contract against the Go plugin in {@code src/test/go}, which {@code ./dev plugins} builds. */
 @Tag("plugins")
 class RealPluginTest extends PoweredContract {
 
@@ -44,7 +44,7 @@ class RealPluginTest extends PoweredContract {
     private final PluginPrograms programs = new PluginPrograms(PROGRAMS.toString());
 
     @BeforeEach
-    void a_cloud() throws IOException {
+    void create_the_cloud_directory() throws IOException {
         Files.createDirectory(folder.resolve("cloud"));
     }
 
@@ -99,7 +99,7 @@ class RealPluginTest extends PoweredContract {
     }
 
     @Test
-    void what_a_plugin_learned_before_it_died_is_removed_by_the_next_creation() throws Exception {
+    void the_next_create_removes_what_a_killed_plugin_had_reported() throws Exception {
         HostTag tag = sites().tag("alpha");
         Thread apply = Thread.startVirtualThread(() -> assertThatThrownBy(
                         () -> driver().create(sites().site(settings("hang")), tag))
@@ -121,7 +121,7 @@ class RealPluginTest extends PoweredContract {
     }
 
     @Test
-    void the_example_is_planned_with_a_plugin_that_is_there() throws Exception {
+    void plans_the_example_with_an_installed_plugin() throws Exception {
         String home = System.getProperty("skep.home");
         String example = Files.readString(Path.of(home, "examples/plugin/main.hcl"));
         Files.writeString(
@@ -144,16 +144,16 @@ class RealPluginTest extends PoweredContract {
     }
 
     @Test
-    void people_hear_what_a_plugin_tells_them_and_why_it_refuses() throws Exception {
+    void shows_the_progress_and_error_messages_of_a_plugin() throws Exception {
         var sites = sites();
         assertThatThrownBy(() -> driver().create(sites.site(settings("refuse")), sites.tag("alpha")))
-                .hasMessage("The plugin folder says: the folder is not as it should be");
+                .hasMessage("The plugin folder failed: the folder is not as it should be");
         assertThat(sites.lines).containsExactly("Making a folder...");
         assertThat(objects()).isZero();
     }
 
     @Test
-    void a_plugin_stops_kills_and_restarts_its_machine_and_tells_where_it_is() throws Exception {
+    void a_plugin_stops_kills_and_restarts_its_machine_and_reports_its_address() throws Exception {
         HostTag tag = sites().tag("alpha");
         driver().create(sites().site(settings()), tag);
         try (Plugin plugin = programs.start("folder", line -> {})) {
@@ -168,9 +168,12 @@ class RealPluginTest extends PoweredContract {
         }
     }
 
-    /** Where it fails because the plugin was changed on purpose, the new record is in {@code target/plugins} and goes to {@code src/test/resources}. */
+    /**
+     * If this fails because the plugin was changed on purpose, copy the new recording from {@code target/plugins} to
+     * {@code src/test/resources}.
+     */
     @Test
-    void the_recorded_talk_is_what_a_plugin_says_now() throws Exception {
+    void the_recorded_session_matches_the_current_plugin() throws Exception {
         ProcessBuilder builder = new ProcessBuilder(
                 PROGRAMS.resolve("docker-machine-driver-folder").toString());
         builder.environment().putAll(Map.of("MACHINE_PLUGIN_TOKEN", "42", "MACHINE_PLUGIN_DRIVER_NAME", "folder"));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The talk with a plugin in Go, as {@code ./dev plugins} recorded it. */
+/** Replays a session with a Go plugin that {@code ./dev plugins} recorded. */
 class RpcConnectionTest {
 
     private static byte[] recorded(String name) throws IOException {
@@ -32,7 +32,7 @@ class RpcConnectionTest {
     }
 
     @Test
-    void what_go_answered_is_understood_and_what_go_understood_is_sent() throws Exception {
+    void decodes_the_recorded_responses_and_sends_the_recorded_requests() throws Exception {
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         List<Value> answers = Talk.with(connection(recorded(Talk.ANSWERED), sent));
 
@@ -80,7 +80,7 @@ class RpcConnectionTest {
     }
 
     @Test
-    void an_answer_that_is_cut_off_or_damaged_anywhere_is_a_failed_call() throws Exception {
+    void a_truncated_response_fails_the_call() throws Exception {
         byte[] whole = recorded(Talk.ANSWERED);
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
@@ -91,7 +91,7 @@ class RpcConnectionTest {
     }
 
     @Test
-    void something_else_that_listens_there_is_no_plugin() {
+    void rejects_a_server_that_is_not_a_plugin() {
         byte[] other = "HTTP/1.1 405 Method Not Allowed\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         assertThatThrownBy(() -> connection(other, new ByteArrayOutputStream()))
                 .isInstanceOf(IOException.class)

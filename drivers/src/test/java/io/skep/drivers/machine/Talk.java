@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** One of each kind of call to the plugin {@code folder}, whose bytes are recorded. */
+/** A session with one call of each kind to the {@code folder} plugin. Its bytes are recorded for replay. */
 final class Talk {
 
-    /** What was sent and answered, in {@code src/test/resources}. */
+    /** The recorded requests and responses, in {@code src/test/resources}. */
     static final String SENT = "/machine/sent.hex";
 
     static final String ANSWERED = "/machine/answered.hex";
@@ -28,7 +28,7 @@ final class Talk {
 
     private Talk() {}
 
-    /** Makes the calls and gives the answers; a refusal is the text of it. */
+    /** Makes the calls and returns the responses. An error response is returned as its message. */
     static List<Value> with(RpcConnection plugin) throws IOException, PluginException {
         List<Value> answers = new ArrayList<>();
         answers.add(plugin.call("RPCServerDriver.GetVersion"));

@@ -12,16 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** QEMU in memory: understands exactly the commands of {@link QemuCommands} and the orders of this driver, and remembers every line. */
+/**
+ * An in-memory QEMU that supports exactly the commands of {@link QemuCommands} and the driver's QMP commands, and
+ * records every command line.
+ */
 final class FakeQemu implements Qemu {
 
     final List<String> lines = new ArrayList<>();
-    /** What each running machine is doing, by its socket. */
+    /** The status of each running machine, by its socket. */
     final Map<Path, String> running = new TreeMap<>();
 
     private int left = Integer.MAX_VALUE;
 
-    /** Dies after a number of acts that change something. */
+    /** Simulates a killed process after the given number of mutating operations. */
     FakeQemu dyingAfter(int acts) {
         left = acts;
         return this;
@@ -51,7 +54,7 @@ final class FakeQemu implements Qemu {
     private void start(List<String> words) {
         String socket = words.get(words.indexOf("-qmp") + 1).replaceAll("unix:|,server.*", "");
         if (running.containsKey(Path.of(socket))) {
-            throw new AssertionError("runs already: " + socket);
+            throw new AssertionError("already running: " + socket);
         }
         running.put(Path.of(socket), "running");
     }

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract, and more, on a QEMU in memory with real folders. */
+/** Runs the driver contract and QEMU-specific tests with an in-memory QEMU and real directories. */
 class QemuDriverTest extends PoweredContract {
 
     private final FakeQemu qemu = new FakeQemu();
 
     @BeforeEach
-    void an_image() throws IOException {
+    void create_an_image() throws IOException {
         Files.write(folder.resolve("small.img"), new byte[4096]);
         Files.createDirectory(folder.resolve("machines"));
     }
@@ -77,7 +77,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_is_a_clone_of_the_image_that_is_started_with_two_interfaces() throws Exception {
+    void a_host_boots_from_a_clone_of_the_image_with_two_interfaces() throws Exception {
         Found host = create("alpha", Map.of("publish_ports", Values.texts(List.of("8080:80", "53:53/udp"))));
         int port = host.endpoint().orElseThrow().port();
         String home = host.id();
@@ -102,7 +102,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_of_one_topology_hear_each_other_and_have_addresses_and_ports_of_their_own() throws Exception {
+    void hosts_of_a_topology_share_a_network_and_have_distinct_addresses_and_ports() throws Exception {
         List<Found> hosts = List.of(create("alpha", Map.of()), create("beta", Map.of()));
 
         assertThat(hosts)
@@ -119,7 +119,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_that_ended_or_was_paused_runs_again_after_the_next_create() throws Exception {
+    void create_restarts_a_host_that_exited_or_was_paused() throws Exception {
         Found host = create("alpha", Map.of());
         Path socket = Path.of(host.id(), "qmp");
         qemu.running.put(socket, "paused");
@@ -134,7 +134,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_whose_login_key_was_lost_or_whose_size_changes_starts_anew_from_its_own_disk() throws Exception {
+    void a_lost_login_key_or_a_resize_reboots_the_host_and_keeps_its_disk() throws Exception {
         Found host = create("alpha", Map.of());
         new LoginKey(sites().site(Map.of()), "qemu").remove();
 
@@ -152,7 +152,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void whatever_changes_on_a_machine_that_stays_starts_it_again() {
+    void every_in_place_setting_change_restarts_the_machine() {
         assertThat(driver().settings().attributes().stream()
                         .filter(setting -> !setting.replaces())
                         .map(Attribute::name)
@@ -161,7 +161,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_that_is_not_to_use_kvm_any_more_starts_anew_without_it() throws Exception {
+    void disabling_kvm_restarts_the_host_without_it() throws Exception {
         Found host = create("alpha", Map.of());
         Found imitated = create("alpha", Map.of("kvm", Values.bool(false)));
 
@@ -174,7 +174,7 @@ class QemuDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_are_listed_by_their_marks_without_any_record() throws Exception {
+    void lists_hosts_by_their_metadata_without_the_state() throws Exception {
         Found host = create("alpha", Map.of());
         assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** The driver keeps the contract on the real QEMU, with machines that run and have no system on their disk. */
+/** Runs the driver contract against the real QEMU, with running machines whose disks have no operating system. */
 @Tag("slow")
 @Tag("vms")
 class RealQemuTest extends DriverContract {
@@ -26,15 +26,15 @@ class RealQemuTest extends DriverContract {
     private final Qemu qemu = new QemuProcess();
 
     @BeforeEach
-    void an_empty_disk() throws IOException {
+    void create_an_empty_disk() throws IOException {
         Files.write(folder.resolve("empty.img"), new byte[1 << 20]);
         Files.createDirectory(folder.resolve("machines"));
     }
 
     @AfterEach
-    void no_machine_is_left_running() throws Exception {
-        for (QemuDirectory left : new QemuDirectories(folder.resolve("machines")).all()) {
-            qemu.tell(left.socket(), "quit");
+    void stop_all_machines() throws Exception {
+        for (QemuDirectory machine : new QemuDirectories(folder.resolve("machines")).all()) {
+            qemu.tell(machine.socket(), "quit");
         }
     }
 
@@ -58,7 +58,7 @@ class RealQemuTest extends DriverContract {
         return driver(new Dying(qemu, new AtomicInteger(acts)));
     }
 
-    /** Runs QEMU and dies after a number of acts that change something. */
+    /** Runs QEMU and simulates a killed process after a given number of mutating operations. */
     private record Dying(Qemu real, AtomicInteger left) implements Qemu {
 
         @Override

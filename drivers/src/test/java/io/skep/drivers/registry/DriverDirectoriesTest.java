@@ -25,10 +25,13 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drivers from folders of jars: found by name, loaded when they are named, kept apart from skep's own libraries. */
+/** Tests that drivers in directories of jars are found by name, loaded on demand and isolated from skep's libraries. */
 class DriverDirectoriesTest {
 
-    /** Tells as its remains which class loader its thread has, and whether it sees a library of skep's tests. */
+    /**
+     * A driver whose {@code remains} reports its thread's context class loader, and whether it can see a library of
+     * skep's tests.
+     */
     private static final String SHED = """
             import io.skep.drivers.*;
             import io.skep.plans.remote.RemoteException;
@@ -61,7 +64,7 @@ class DriverDirectoriesTest {
     private Path classes;
 
     @Test
-    void the_users_drivers_and_the_bundled_ones_are_known_by_name_without_being_loaded() throws Exception {
+    void lists_user_and_bundled_drivers_without_loading_them() throws Exception {
         Files.createDirectories(folder.resolve("shed"));
 
         DriverDirectories folders = folders("cloud");
@@ -71,7 +74,7 @@ class DriverDirectoriesTest {
     }
 
     @Test
-    void a_driver_of_the_user_works_with_libraries_of_its_own() throws Exception {
+    void a_user_driver_is_isolated_from_the_libraries_of_skep() throws Exception {
         jar(folder.resolve("shed"), SHED);
 
         Driver shed = folders().load("shed").orElseThrow();
@@ -96,7 +99,7 @@ class DriverDirectoriesTest {
     }
 
     @Test
-    void a_folder_without_a_driver_or_with_another_one_says_so() throws Exception {
+    void rejects_a_directory_with_no_driver_or_a_differently_named_one() throws Exception {
         Files.createDirectories(folder.resolve("empty"));
         jar(folder.resolve("barn"), SHED);
 
@@ -105,7 +108,7 @@ class DriverDirectoriesTest {
                 .hasMessageContaining("META-INF/services/io.skep.drivers.Driver");
         assertThatThrownBy(() -> folders().load("barn"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("holds the driver \"shed\"");
+                .hasMessageContaining("contains the driver \"shed\"");
     }
 
     @Test

@@ -51,7 +51,7 @@ class DistinctHostsTest {
     }
 
     @Test
-    void two_hosts_at_one_address_and_port_are_refused() {
+    void rejects_two_hosts_with_the_same_address_and_port() {
         assertThat(check(host("x", "10.0.0.1", 22), host("y", "10.0.0.1", 22)))
                 .singleElement()
                 .extracting(Diagnostic::detail)
@@ -59,7 +59,7 @@ class DistinctHostsTest {
     }
 
     @Test
-    void two_hosts_of_one_name_are_refused() {
+    void rejects_two_hosts_with_the_same_name() {
         assertThat(check(host("x", "10.0.0.1", 22), host("x", "10.0.0.2", 22)))
                 .singleElement()
                 .extracting(Diagnostic::detail)
@@ -67,7 +67,7 @@ class DistinctHostsTest {
     }
 
     @Test
-    void two_ports_of_one_address_may_be_two_hosts() {
+    void allows_two_hosts_on_different_ports_of_one_address() {
         assertThat(check(host("x", "127.0.0.1", 2201), host("y", "127.0.0.1", 2202)))
                 .isEmpty();
     }

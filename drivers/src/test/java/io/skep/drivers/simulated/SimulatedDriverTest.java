@@ -87,7 +87,7 @@ class SimulatedDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_number_is_never_given_to_two_machines() throws Exception {
+    void never_reuses_a_machine_number() throws Exception {
         driver().create(sites().site(settings()), sites().tag("a"));
         driver().create(sites().site(settings()), sites().tag("b"));
         driver().destroy(sites().site(settings()), sites().tag("a"));
@@ -97,7 +97,7 @@ class SimulatedDriverTest extends PoweredContract {
     }
 
     @Test
-    void an_image_and_a_fault_that_do_not_exist_are_named() {
+    void reports_an_unknown_image_and_an_unknown_fault() {
         Entries settings = Entries.NONE
                 .with("image", Values.text("plan9"))
                 .with("faults", Entries.NONE.with("fial", Values.number(1)));

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs VBoxManage and dies after a number of the commands that change something. */
+/** Runs VBoxManage and simulates a killed process after a given number of mutating commands. */
 record DyingVirtualBox(VBoxManage real, AtomicInteger left) implements VBoxManage {
 
-    // The disk that an image becomes belongs to no topology and is kept.
+    // convertfromraw does not count, because the base disk belongs to no topology and is kept.
     private static final Set<String> READING = Set.of("list", "showvminfo", "getextradata", "convertfromraw");
 
     @Override

@@ -14,10 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** VirtualBox in memory: understands exactly the commands of {@link VBoxCommands}, and remembers every line. */
+/**
+ * An in-memory VirtualBox that supports exactly the commands of {@link VBoxCommands} and records every command line.
+ */
 final class FakeVirtualBox implements VBoxManage {
 
-    /** What showvminfo tells and what getextradata does. */
+    /** The values that showvminfo and getextradata print for a machine. */
     record Machine(Map<String, String> facts, Map<String, String> marks) {}
 
     final List<String> lines = new ArrayList<>();
@@ -112,7 +114,7 @@ final class FakeVirtualBox implements VBoxManage {
                     }
                 }
                 default -> {
-                    // The rest is looked at as text, in VBoxCommandsTest.
+                    // VBoxCommandsTest checks the other options as text.
                 }
             }
         }
@@ -179,7 +181,7 @@ final class FakeVirtualBox implements VBoxManage {
         try {
             Files.deleteIfExists(folder.resolve(machine.facts.get("name")));
         } catch (IOException notEmpty) {
-            throw new AssertionError("a file would be left", notEmpty);
+            throw new AssertionError("a file would be left behind", notEmpty);
         }
         machines.remove(id);
         return good("");

@@ -23,21 +23,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract on the real VBoxManage; only whether a machine runs is imitated, by {@code bin/virtualbox-powered.sh}. */
+/**
+ * Runs the driver contract against the real VBoxManage. Only the machines' power state is emulated, by {@code
+ * bin/virtualbox-powered.sh}.
+ */
 @Tag("slow")
 @Tag("vms")
 class RealVirtualBoxTest extends PoweredContract {
     private static final String FOREIGN = "11111111-2222-3333-4444-555555555555";
 
     @BeforeEach
-    void an_image_and_a_virtual_box() throws Exception {
+    void create_an_image_and_start_virtualbox() throws Exception {
         Files.write(folder.resolve("empty.img"), new byte[1 << 20]);
         Files.createDirectory(machines());
         script("start");
     }
 
     @AfterEach
-    void the_virtual_box_goes() throws Exception {
+    void stop_virtualbox() throws Exception {
         script("stop");
     }
 
@@ -108,7 +111,7 @@ class RealVirtualBoxTest extends PoweredContract {
     }
 
     @Test
-    void without_the_kernel_driver_it_is_told_what_to_install_and_nothing_is_made() throws Exception {
+    void a_missing_kernel_driver_is_reported_before_anything_is_created() throws Exception {
         Driver bare = driver(new VBoxProcess(folder.resolve("real/VBoxManage").toString()));
 
         assertThatThrownBy(() -> bare.create(sites().site(settings()), sites().tag("alpha")))

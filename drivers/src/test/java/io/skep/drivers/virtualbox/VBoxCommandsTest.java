@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every VBoxManage command as one would type it. */
+/** Tests the exact command line of every VBoxManage command. */
 class VBoxCommandsTest {
 
     private static final HostTag TAG =
@@ -35,7 +35,7 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void a_machine_is_known_by_an_id_that_follows_from_its_owner_and_address() {
+    void derives_the_machine_id_from_the_owner_and_address() {
         assertThat(ID).isEqualTo(VBoxCommands.idOf(TAG)).matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
         HostTag other = new HostTag(new Ownership("shop", "other"), TAG.address(), TAG.name());
         assertThat(VBoxCommands.idOf(other)).isNotEqualTo(ID);
@@ -44,7 +44,7 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void a_machine_has_what_cloud_images_have_drivers_for_and_a_network_of_its_topology() {
+    void a_machine_gets_virtio_devices_and_the_network_of_its_topology() {
         assertThat(equip(Map.of()))
                 .isEqualTo("VBoxManage modifyvm ID --rtc-use-utc on --graphicscontroller vmsvga --vram 16"
                         + " --audio-enabled off --uart1 0x3F8 4 --uart-mode1 file /vms/shop-charlie/console.log"
@@ -56,7 +56,7 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void published_ports_are_forwarded_and_a_host_only_interface_takes_the_place_of_the_network() {
+    void forwards_published_ports_and_uses_a_host_only_interface_instead_of_the_internal_network() {
         Map<String, Value> settings = Map.of(
                 "publish_ports", Values.texts(List.of("8080:80", "53:53/udp")), "adapter", Values.text("vboxnet0"));
         assertThat(equip(settings))
@@ -66,7 +66,7 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void a_disk_is_a_clone_of_the_images_that_is_made_larger() {
+    void a_disk_is_an_enlarged_clone_of_the_base_disk() {
         Path base = Path.of("/cache/0123.vdi");
         Path disk = Path.of("/vms/my shop/disk.vdi");
         assertThat(VBoxCommands.convert(Path.of("/cache/0123.raw"), base, "0123")
@@ -85,13 +85,13 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void folders_are_offered_under_a_name_made_of_where_they_are_in_the_host() {
+    void names_a_shared_folder_after_its_mount_point() {
         assertThat(VBoxCommands.share("ID", FirstBootConfig.share("/src/app"), Path.of("/home/me/app")))
                 .hasToString("VBoxManage sharedfolder add ID --name src-app --hostpath /home/me/app");
     }
 
     @Test
-    void a_failure_is_told_by_its_first_error_and_not_by_what_virtual_box_warns_of_before() {
+    void the_failure_reason_is_the_first_error_rather_than_a_warning() {
         CommandResult output = new CommandResult(1, "WARNING: The character device /dev/vboxdrv does not exist.\n", """
                 VBoxManage: error: Could not find a registered machine named 'nope'
                 VBoxManage: error: Details: code VBOX_E_OBJECT_NOT_FOUND (0x80bb0001)
@@ -100,7 +100,7 @@ class VBoxCommandsTest {
     }
 
     @Test
-    void settings_have_usual_values_and_what_cannot_be_is_told() {
+    void settings_have_defaults_and_are_validated() {
         VmSettings usual = settings(Map.of()).machine();
         assertThat(usual.cpus()).isEqualTo(1);
         assertThat(usual.memory()).isEqualTo(1024);

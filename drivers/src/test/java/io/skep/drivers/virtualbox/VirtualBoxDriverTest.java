@@ -26,13 +26,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The driver keeps the contract, and more, on a VirtualBox in memory. */
+/** Runs the driver contract and VirtualBox-specific tests against an in-memory VirtualBox. */
 class VirtualBoxDriverTest extends PoweredContract {
 
     private FakeVirtualBox box;
 
     @BeforeEach
-    void an_image_and_a_virtual_box() throws IOException {
+    void create_an_image_and_a_fake_virtualbox() throws IOException {
         Files.write(folder.resolve("small.img"), new byte[4096]);
         box = new FakeVirtualBox(folder.resolve("machines"));
     }
@@ -85,7 +85,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void whatever_changes_on_a_machine_that_stays_starts_it_again() {
+    void every_in_place_setting_change_restarts_the_machine() {
         assertThat(driver().settings().attributes().stream()
                         .filter(setting -> !setting.replaces())
                         .map(Attribute::name)
@@ -94,7 +94,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_reach_each_other_by_addresses_and_are_reached_by_ports_that_are_all_different() throws Exception {
+    void hosts_have_distinct_private_addresses_and_ssh_ports() throws Exception {
         List<Found> hosts = List.of(create("alpha", Map.of()), create("beta", Map.of()), create("gamma", Map.of()));
 
         assertThat(hosts)
@@ -109,7 +109,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void the_disk_of_an_image_is_made_once_for_all_hosts_and_topologies() throws Exception {
+    void creates_the_base_disk_once_for_all_hosts_and_topologies() throws Exception {
         create("alpha", Map.of());
         create("beta", Map.of());
 
@@ -121,7 +121,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void the_host_key_is_on_a_disk_that_only_its_owner_reads_and_in_no_command() throws Exception {
+    void the_private_host_key_is_in_an_owner_only_seed_and_in_no_command() throws Exception {
         Found host = create("alpha", Map.of());
         Path seed = folder.resolve("machines").resolve(topology + "-alpha").resolve("seed.iso");
 
@@ -133,7 +133,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_that_was_stopped_saved_or_paused_runs_again_after_the_next_create() throws Exception {
+    void create_starts_a_host_that_was_stopped_saved_or_paused() throws Exception {
         Found host = create("alpha", Map.of());
         for (String state : List.of("poweroff", "saved", "paused", "aborted")) {
             FakeVirtualBox.state(machine(host), state);
@@ -146,7 +146,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_port_that_was_taken_while_the_host_was_off_is_changed() throws Exception {
+    void picks_a_new_port_if_the_old_one_was_taken_while_the_host_was_off() throws Exception {
         Found host = create("alpha", Map.of());
         int port = host.endpoint().orElseThrow().port();
         FakeVirtualBox.state(machine(host), "poweroff");
@@ -158,7 +158,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_whose_login_key_was_lost_sets_itself_up_for_the_new_one_and_keeps_its_disk() throws Exception {
+    void a_host_whose_login_key_was_lost_is_reconfigured_and_keeps_its_disk() throws Exception {
         Found host = create("alpha", Map.of());
         new LoginKey(sites().site(Map.of()), "virtualbox").remove();
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -175,7 +175,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void more_memory_comes_with_a_restart_in_order() throws Exception {
+    void adding_memory_restarts_the_host_gracefully() throws Exception {
         Found host = create("alpha", Map.of());
         Found larger = create("alpha", Map.of("memory", Values.number(2L << 30), "cpus", Values.number(2)));
 
@@ -189,7 +189,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_are_listed_by_their_marks_with_what_they_were_made_with() throws Exception {
+    void lists_hosts_by_their_metadata_with_their_settings() throws Exception {
         Found host = create("alpha", Map.of("publish_ports", Values.texts(List.of("8080:80"))));
 
         assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
@@ -200,14 +200,14 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_checksum_and_an_image_that_may_hold_a_secret_are_not_written_on_the_machine() {
+    void does_not_store_the_checksum_or_the_image_url_on_the_machine() {
         Map<String, Value> settings = Map.of(
                 "image", Values.text("https://me:secret@example.com/a.img"), "checksum", Values.text("0".repeat(64)));
         assertThat(VmSettings.kept(Entries.of(settings))).isEqualTo(Entries.NONE);
     }
 
     @Test
-    void a_machine_without_the_kernel_driver_is_told_what_to_install_and_nothing_is_made() {
+    void a_missing_kernel_driver_is_reported_before_anything_is_created() {
         box.hindrance = java.util.Optional.of("VirtualBox's kernel driver is not loaded");
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(UserError.class)
@@ -216,7 +216,7 @@ class VirtualBoxDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_machine_that_does_not_stay_up_is_a_failure_that_tells_where_its_console_is() {
+    void a_machine_that_stops_after_starting_fails_with_the_location_of_its_console_log() {
         box.stateAfterStart = "aborted";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(RemoteException.class)

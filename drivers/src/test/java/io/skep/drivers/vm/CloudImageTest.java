@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Images come once, whole, from a server that may break off. */
+/** Tests that images are downloaded once and completely, even if a download is interrupted. */
 class CloudImageTest {
 
     @TempDir
@@ -38,7 +38,7 @@ class CloudImageTest {
     private String url;
 
     @BeforeEach
-    void a_server() throws IOException {
+    void start_the_server() throws IOException {
         for (int at = 0; at < image.length; at++) {
             image[at] = (byte) ((at * 31) >> 3);
         }
@@ -52,7 +52,7 @@ class CloudImageTest {
     }
 
     @AfterEach
-    void the_server_ends() {
+    void stop_the_server() {
         server.stop(0);
     }
 
@@ -98,21 +98,21 @@ class CloudImageTest {
     }
 
     @Test
-    void an_image_is_fetched_once_and_checked_by_the_list_beside_it() throws Exception {
+    void downloads_an_image_once_and_verifies_it_against_a_checksum_list() throws Exception {
         assertThat(fetch(Optional.of(url + "SHA256SUMS"))).hasBinaryContent(image);
         assertThat(fetch(Optional.of(url + "SHA256SUMS"))).hasBinaryContent(image);
         assertThat(asked).containsExactly("null");
     }
 
     @Test
-    void what_an_earlier_try_left_is_taken_up() throws Exception {
+    void resumes_a_partial_download() throws Exception {
         left(Arrays.copyOf(image, 100_000), "\"1\"");
         assertThat(fetch(Optional.of(sum()))).hasBinaryContent(image);
         assertThat(asked).containsExactly("bytes=100000-");
     }
 
     @Test
-    void what_was_left_of_another_version_or_is_broken_is_thrown_away() throws Exception {
+    void discards_a_partial_download_that_is_outdated_or_corrupt() throws Exception {
         left(new byte[100_000], "\"0\"");
         assertThat(fetch(Optional.of(sum()))).hasBinaryContent(image);
         Files.delete(fetch(Optional.of(sum())));
@@ -122,7 +122,7 @@ class CloudImageTest {
     }
 
     @Test
-    void an_image_that_its_checksum_is_not_of_is_refused_and_not_kept() {
+    void rejects_and_deletes_an_image_that_does_not_match_its_checksum() {
         assertThatThrownBy(() -> fetch(Optional.of("0".repeat(64))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("small.img")
@@ -131,13 +131,13 @@ class CloudImageTest {
     }
 
     @Test
-    void a_checksum_that_is_written_later_is_checked_too() throws Exception {
+    void verifies_a_checksum_that_is_added_later() throws Exception {
         fetch(Optional.empty());
         assertThatThrownBy(() -> fetch(Optional.of("0".repeat(64)))).hasMessageContaining("checksum");
     }
 
     @Test
-    void a_file_that_is_not_there_is_told_with_what_to_write() {
+    void a_missing_image_file_is_reported_with_the_setting_to_fix() {
         Site site = new Sites(folder, "shop", "lineage-1").site(Map.of());
         assertThatThrownBy(() -> new CloudImage("nope.img", Optional.empty()).file(site, folder))
                 .isInstanceOf(UserError.class)

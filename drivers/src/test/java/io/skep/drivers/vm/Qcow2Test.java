@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Images that {@code qemu-img convert} made of one disk of 300 KB are that disk again. */
+/** Tests that images created by {@code qemu-img convert} from a 300 KB disk convert back to that disk. */
 class Qcow2Test {
 
     private static final String DISK = "de3e0971ae99fad65b19d320bc31124c6bd5a73e0f51beb0cb2acf108718dd03";
@@ -33,7 +33,7 @@ class Qcow2Test {
 
     @ParameterizedTest
     @ValueSource(strings = {"packed.qcow2", "plain.qcow2"})
-    void an_image_becomes_the_disk_it_was_made_of(String name) throws IOException {
+    void converts_an_image_back_to_the_original_disk(String name) throws IOException {
         Path raw = folder.resolve("disk.raw");
 
         Qcow2.unpack(image(name), raw);
@@ -44,7 +44,7 @@ class Qcow2Test {
     }
 
     @Test
-    void an_image_that_rests_on_another_or_is_cut_off_is_refused() throws IOException {
+    void rejects_an_image_that_has_a_backing_file_or_is_truncated() throws IOException {
         byte[] image = Files.readAllBytes(image("plain.qcow2"));
         Files.write(folder.resolve("cut"), Arrays.copyOf(image, image.length / 2));
         image[15] = 1;
@@ -52,7 +52,7 @@ class Qcow2Test {
 
         assertThatThrownBy(() -> Qcow2.unpack(folder.resolve("cut"), folder.resolve("raw")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("cut off");
+                .hasMessageContaining("truncated");
         assertThatThrownBy(() -> Qcow2.unpack(folder.resolve("resting"), folder.resolve("raw")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("qemu-img convert");

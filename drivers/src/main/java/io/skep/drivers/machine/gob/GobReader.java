@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Reads values from a gob stream. Structs and maps are entries, without the fields that hold their type's zero; bytes are text, as plugins
- * send nothing else in them; what Go keeps in an interface is {@link GobInterfaceValue}. For one thread.
+ * Decodes values from a gob stream. Structs and maps become entries, without the fields that have a zero value. Byte
+ * slices become text, because plugins send only text in them. Interface values become {@link GobInterfaceValue}. Not
+ * thread-safe.
  */
 public final class GobReader {
 
@@ -35,19 +36,22 @@ public final class GobReader {
         this.in = new DataInputStream(in);
     }
 
-    /** The next value; waits for it. */
+    /** Reads the next value, blocking until it arrives. */
     public Value read() throws IOException {
         if (message.hasRemaining()) {
-            throw new IOException("a value of the stream ended too early");
+            throw new IOException("a gob message has unread data after its value");
         }
         try {
             return whole(type());
         } catch (BufferUnderflowException ended) {
-            throw new IOException("a value of the stream ends in its middle", ended);
+            throw new IOException("a gob value is truncated", ended);
         }
     }
 
-    /** The type of what follows. Definitions stand before it, each in a message of its own or behind a length. */
+    /**
+     * Reads the type ID of the next value, and any type definitions before it. Each definition is in its own message or
+     * follows a length prefix.
+     */
     private int type() throws IOException {
         while (true) {
             if (!message.hasRemaining()) {
@@ -73,16 +77,16 @@ public final class GobReader {
         message = length.flip();
         long size = unsigned();
         if (size < 0 || size > LARGEST) {
-            throw new IOException("the stream has a message of " + Long.toUnsignedString(size) + " bytes");
+            throw new IOException("a gob message is too large: " + Long.toUnsignedString(size) + " bytes");
         }
         byte[] content = in.readNBytes((int) size);
         if (content.length < size) {
-            throw new EOFException("the stream ended in the middle of a message");
+            throw new EOFException("the gob stream ended in the middle of a message");
         }
         message = ByteBuffer.wrap(content);
     }
 
-    /** A value that is no part of another one: a zero stands before all but structs. */
+    /** Reads a top-level value. A zero byte precedes every such value except a struct. */
     private Value whole(int type) throws IOException {
         if (!(types.get(type) instanceof Struct)) {
             unsigned();
@@ -124,7 +128,7 @@ public final class GobReader {
         for (long step = unsigned(); step != 0; step = unsigned()) {
             at += (int) step;
             if (at < 0 || at >= fields.size()) {
-                throw new IOException("a struct of the stream has more fields than its type");
+                throw new IOException("a gob struct has more fields than its type defines");
             }
             entries.put(fields.get(at).name(), value(types.get(fields.get(at).type())));
         }
@@ -137,7 +141,7 @@ public final class GobReader {
             return Value.NOTHING;
         }
         int type = type();
-        unsigned(); // its length, for those who would skip it
+        unsigned(); // skip the value's length
         return new GobInterfaceValue(name, whole(type)).toEntries();
     }
 
@@ -152,7 +156,7 @@ public final class GobReader {
         return (bits & 1) == 0 ? bits >>> 1 : ~(bits >>> 1);
     }
 
-    /** Small numbers are a byte; others their bytes behind the negated count of these. */
+    /** Reads an unsigned integer: one byte if it is small, otherwise the negated byte count followed by the bytes. */
     private long unsigned() {
         byte first = message.get();
         if (first >= 0) {

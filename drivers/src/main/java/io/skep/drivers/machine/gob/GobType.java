@@ -2,10 +2,10 @@ package io.skep.drivers.machine.gob;
 
 import java.util.List;
 
-/** What a value of a gob stream looks like. Types name each other by their numbers in the stream. */
+/** The type of a value in a gob stream. Types refer to each other by their IDs in the stream. */
 sealed interface GobType {
 
-    /** Those that every stream knows; floating and complex numbers, which no plugin sends, are missing. */
+    /** The predefined types. Floating-point and complex numbers are omitted, because no plugin sends them. */
     enum Basic implements GobType {
         TRUTH,
         SIGNED,

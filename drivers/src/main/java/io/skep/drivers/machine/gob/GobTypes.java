@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The types of one direction of a stream: those that are known from the beginning, and those defined in it. */
+/** The type table for one direction of a gob stream: the predefined types and those that the stream defines. */
 final class GobTypes {
 
     static final int TRUTH = 1;
@@ -23,7 +23,7 @@ final class GobTypes {
     static final int TEXT = 6;
     static final int ANYTHING = 8;
 
-    /** The type of definitions, which are values themselves. */
+    /** The type of type definitions (Go's wireType), which are encoded as values. */
     static final int DEFINITION = 16;
 
     private static final int ARRAY = 17;
@@ -68,7 +68,7 @@ final class GobTypes {
     GobType get(int id) throws IOException {
         GobType type = types.get(id);
         if (type == null) {
-            throw new IOException("the stream has a value of a type that is not known, " + id);
+            throw new IOException("the gob stream has a value of the unknown type " + id);
         }
         return type;
     }
@@ -77,10 +77,10 @@ final class GobTypes {
         return types.containsKey(id);
     }
 
-    /** Takes up a definition as it stands in a stream. */
+    /** Registers a type definition in its wire format. */
     void define(int id, Entries definition) throws IOException {
         if (has(id)) {
-            throw new IOException("the stream defines type " + id + " twice");
+            throw new IOException("the gob stream defines type " + id + " twice");
         }
         types.put(id, defined(id, definition));
     }
@@ -100,14 +100,14 @@ final class GobTypes {
                 return new ListOf(number(slice, "Elem"));
             }
         }
-        throw new IOException("the stream defines a type of a kind that no plugin needs, " + id);
+        throw new IOException("the gob stream defines type " + id + ", which is of an unsupported kind");
     }
 
     private static int number(Entries entries, String name) {
         return Values.longOf(entries, name).orElse(0L).intValue();
     }
 
-    /** The definition of a struct. */
+    /** Returns the wire definition of a struct type. */
     static Entries struct(String name, int id, List<Map.Entry<String, Integer>> fields) {
         List<Value> defined = fields.stream()
                 .map(field -> (Value)
@@ -116,12 +116,12 @@ final class GobTypes {
         return definition("StructT", common(name, id).with("Field", new Value.Items(defined)));
     }
 
-    /** The definition of a list. */
+    /** Returns the wire definition of a slice type. */
     static Entries list(String name, int id, int element) {
         return definition("SliceT", common(name, id).with("Elem", Values.number(element)));
     }
 
-    /** The definition of a map with strings as keys. */
+    /** Returns the wire definition of a map type with string keys. */
     static Entries map(String name, int id, int element) {
         return definition(
                 "MapT", common(name, id).with("Key", Values.number(TEXT)).with("Elem", Values.number(element)));

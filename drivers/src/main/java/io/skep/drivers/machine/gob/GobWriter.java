@@ -18,16 +18,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes values to a gob stream; they look as {@link GobReader} gives them. For one thread. */
+/** Encodes values to a gob stream. Values have the representation that {@link GobReader} returns. Not thread-safe. */
 public final class GobWriter {
 
-    /** Types that every stream knows. */
+    /** The IDs of predefined types. */
     public static final int UNSIGNED = GobTypes.UNSIGNED;
 
     public static final int BYTES = GobTypes.BYTES;
     public static final int TEXT = GobTypes.TEXT;
 
-    /** Any type; the value is {@link GobInterfaceValue}. */
+    /** The interface type. Its values are {@link GobInterfaceValue}s. */
     public static final int ANYTHING = GobTypes.ANYTHING;
 
     private static final int FIRST = 65;
@@ -42,22 +42,22 @@ public final class GobWriter {
         this.out = out;
     }
 
-    /** Defines a struct of fields and their types, and gives its type. */
+    /** Defines a struct type with the given field names and types, and returns its ID. */
     public int struct(String name, List<Map.Entry<String, Integer>> fields) throws IOException {
         return define(GobTypes.struct(name, next, fields));
     }
 
-    /** Defines a list. */
+    /** Defines a slice type and returns its ID. */
     public int list(String name, int element) throws IOException {
         return define(GobTypes.list(name, next, element));
     }
 
-    /** Defines a map whose keys are strings. */
+    /** Defines a map type with string keys and returns its ID. */
     public int map(String name, int element) throws IOException {
         return define(GobTypes.map(name, next, element));
     }
 
-    /** The name by which {@link GobInterfaceValue} values are of a type. */
+    /** Registers the name by which a {@link GobInterfaceValue} refers to a type. */
     public void name(String name, int type) {
         named.put(name, type);
     }
@@ -71,7 +71,7 @@ public final class GobWriter {
         return next++;
     }
 
-    /** Writes a value of a type, and all that was defined before it. */
+    /** Writes a value of the given type, and flushes it together with any preceding type definitions. */
     public void write(int type, Value value) throws IOException {
         Bytes content = new Bytes();
         content.signed(type);
@@ -99,13 +99,13 @@ public final class GobWriter {
             case Basic basic -> {
                 switch (basic) {
                     case TRUTH -> to.unsigned(value.equals(Values.bool(true)) ? 1 : 0);
-                    case SIGNED -> to.signed(whole(value));
-                    case UNSIGNED -> to.unsigned(whole(value));
+                    case SIGNED -> to.signed(toLong(value));
+                    case UNSIGNED -> to.unsigned(toLong(value));
                     case BYTES, TEXT -> to.text(((Value.Text) value).text());
                     case ANYTHING -> named(to, GobInterfaceValue.of(value));
                 }
             }
-            case Struct(List<Field> fields) -> struct(to, fields, (Entries) value);
+            case Struct(List<Field> fields) -> writeStruct(to, fields, (Entries) value);
             case ListOf(int element) -> {
                 List<Value> items = ((Items) value).items();
                 to.unsigned(items.size());
@@ -124,7 +124,7 @@ public final class GobWriter {
         }
     }
 
-    private void struct(Bytes to, List<Field> fields, Entries value) throws IOException {
+    private void writeStruct(Bytes to, List<Field> fields, Entries value) throws IOException {
         int last = -1;
         for (int at = 0; at < fields.size(); at++) {
             Value field = value.get(fields.get(at).name());
@@ -148,7 +148,7 @@ public final class GobWriter {
     private void named(Bytes to, GobInterfaceValue value) throws IOException {
         Integer type = named.get(value.type());
         if (type == null) {
-            throw new IOException("no type has the name " + value.type());
+            throw new IOException("no gob type is registered under the name " + value.type());
         }
         Bytes content = new Bytes();
         whole(content, type, value.value());
@@ -158,11 +158,11 @@ public final class GobWriter {
         content.writeTo(to);
     }
 
-    private static long whole(Value value) {
+    private static long toLong(Value value) {
         return ((Value.Numeric) value).whole().orElseThrow();
     }
 
-    /** Numbers and texts as they stand in the stream. */
+    /** A buffer that writes integers and strings in the gob encoding. */
     private static final class Bytes extends ByteArrayOutputStream {
 
         void unsigned(long number) {

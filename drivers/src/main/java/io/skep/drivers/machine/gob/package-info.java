@@ -1,4 +1,4 @@
-/** As much of Go's gob encoding as Docker Machine's plugins speak. */
+/** The subset of Go's gob encoding that Docker Machine plugins use. */
 @NullMarked
 package io.skep.drivers.machine.gob;
 
