@@ -24,22 +24,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What this room offers: its kinds of resources, and the blocks that ask for them or are referred to. */
+/** Lists the resource types, block types and ordering rules that the provision module contributes. */
 public final class ProvisionTypes {
 
     private ProvisionTypes() {}
 
-    /** The kinds {@code engine archive tls client}. */
+    /** Returns the resource types {@code engine}, {@code archive}, {@code tls} and {@code client}. */
     public static List<ResourceType> resources() {
         return List.of(new EngineType(), new ArchiveType(), new AuthorityType(), new ClientType());
     }
 
-    /** The blocks {@code engine archive tls}; a host's own engine is written inside its block. */
+    /**
+     * Returns the block types {@code engine}, {@code archive} and {@code tls}. A host's own engine is configured inside
+     * its host block.
+     */
     public static List<BlockType> blocks() {
         return List.of(new EngineBlock(), new ArchiveBlock(), new TlsBlock());
     }
 
-    /** The rules, in the order in which the planner runs them. */
+    /** Returns the ordering rules in the order in which the planner runs them. */
     public static List<OrderRule> rules() {
         return List.of(
                 new EnginesBeforeClients(),
@@ -51,8 +54,8 @@ public final class ProvisionTypes {
     }
 
     /**
-     * The same resources with what no single block can say: where an engine has a certificate and nothing is written of the authority there is one with
-     * usual settings, and such engines need it.
+     * Returns the resources plus what no single block can declare. Every engine that has a certificate depends on the
+     * certificate authority, which is added with default settings if the topology does not configure it.
      */
     public static SortedMap<Address, Resource> completed(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> completed = new TreeMap<>(resources);

@@ -1,4 +1,7 @@
-/** What is done on one host over SSH: connections, facts, Docker Engine, image archives. {@link io.skep.provision.ProvisionTypes} is the list. */
+/**
+ * Provisions a single host over SSH: connections, host facts, Docker Engine and image archives. {@link
+ * io.skep.provision.ProvisionTypes} lists the resource types.
+ */
 @NullMarked
 package io.skep.provision;
 

@@ -8,10 +8,13 @@ import io.skep.plans.schema.Schema;
 import io.skep.plans.schema.Type;
 import java.util.List;
 
-/** The block {@code archive "web" { file = "images/web.tar"  build = ["sh", "make.sh"] }}. */
+/**
+ * Defines the {@code archive} block, for example {@code archive "web" { file = "images/web.tar" build = ["sh",
+ * "make.sh"] }}.
+ */
 public final class ArchiveBlock implements BlockType {
 
-    /** The file, and how it is made: the only things one may write, and all that compares. */
+    /** The file and its build command. These are the only arguments, and the only values that a plan compares. */
     static final Schema SCHEMA = Schema.of(
             Attribute.required("file", new Type.Text(), "The image archive, relative to the topology's directory."),
             Attribute.optional(

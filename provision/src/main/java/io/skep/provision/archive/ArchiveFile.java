@@ -10,8 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An archive's file and the mark beside skep's own files that says who made it: no mark, then it was there before; a
- * mark that says "begun", then a run was broken off while making it; "made", then it is skep's to remove.
+ * An image archive and the marker file in skep's data directory that tracks who created it. No marker means that the
+ * archive existed before. The marker "begun" means that a build was interrupted. The marker "made" means that skep
+ * built the archive and may delete it.
  */
 record ArchiveFile(Path file, Path mark) {
 
@@ -27,12 +28,12 @@ record ArchiveFile(Path file, Path mark) {
                         .resolve(address.toString().replaceAll("[^\\w.-]", "_")));
     }
 
-    /** Whether the file is there, whole. */
+    /** Returns whether the archive exists and is not the leftover of an interrupted build. */
     boolean complete() {
         return Files.isRegularFile(file) && !marked().equals(BEGUN);
     }
 
-    /** Whether skep made it, or began to. */
+    /** Returns whether skep built the archive, or started to. */
     boolean ours() {
         return !marked().isEmpty();
     }
@@ -47,7 +48,7 @@ record ArchiveFile(Path file, Path mark) {
         Files.writeString(mark, MADE);
     }
 
-    /** Removes what is ours: the file when skep made it, and the mark. */
+    /** Deletes the archive and its marker if skep built the archive. */
     void remove() throws IOException {
         if (ours()) {
             Files.deleteIfExists(file);

@@ -14,10 +14,13 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 import java.util.Map;
 
-/** The kind {@code archive}: an image archive as {@code docker load} reads it, on the machine that runs skep. */
+/**
+ * The {@code archive} resource type: an image archive in the format that {@code docker load} reads, stored on the
+ * machine that runs skep.
+ */
 public final class ArchiveType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The resource kind, as it appears in addresses. */
     public static final String KIND = "archive";
 
     @Override
@@ -35,7 +38,7 @@ public final class ArchiveType implements ResourceType {
         return List.of();
     }
 
-    /** A file that another run began to make and did not finish counts as missing. */
+    /** Reports the archive as absent if it does not exist or if its build was interrupted. */
     @Override
     public Observed look(ReadContext window, RefreshTarget target) {
         Entries spec = target.spec();
@@ -54,7 +57,10 @@ public final class ArchiveType implements ResourceType {
         };
     }
 
-    /** Another file takes the place of the old one; another way to make it makes it anew. */
+    /**
+     * Returns the steps for a changed archive. A new path replaces the old file, and a new build command rebuilds the
+     * same file.
+     */
     private static List<Step> again(Address address, Entries before, Entries after) {
         return before.get("file").equals(after.get("file"))
                 ? List.of(new BuildArchive(address, after, true))
@@ -66,7 +72,7 @@ public final class ArchiveType implements ResourceType {
         return Map.of("build-archive", BuildArchive.class, "remove-archive", RemoveArchive.class);
     }
 
-    /** The path a spec names, for titles. */
+    /** Returns the archive's configured path, for step descriptions. */
     static String shown(Entries spec) {
         return Values.textOf(spec, "file").orElse("(unknown)");
     }

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes an image archive by the program the topology names, unless the file is there already.
+ * Builds an image archive with the configured command, unless the file already exists.
  *
- * @param anew whether it is made even though it is there
+ * @param anew whether to rebuild an existing archive that skep built
  */
 record BuildArchive(Address address, Entries spec, boolean anew) implements Step {
 
@@ -29,7 +29,7 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
 
     @Override
     public String title() {
-        return "Make image archive " + ArchiveType.shown(spec);
+        return "Build image archive " + ArchiveType.shown(spec);
     }
 
     @Override
@@ -41,14 +41,13 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
         }
         List<String> words = Values.textsOf(wanted, "build");
         if (words.isEmpty()) {
-            throw new UserError(address + ": there is no file " + archive.file()
-                    + " and no \"build\" that would make it. Put the file there, or say how it is made.");
+            throw new UserError(address + ": " + archive.file() + " does not exist. Create the file, or set \"build\" to a command that creates it.");
         }
         try {
             archive.begin();
             CommandResult output = process(words, world).run();
             if (!output.ok()) {
-                throw new UserError("%s: \"%s\" ended with status %d: %s"
+                throw new UserError("%s: \"%s\" exited with status %d: %s"
                         .formatted(
                                 address,
                                 String.join(" ", words),
@@ -59,7 +58,7 @@ record BuildArchive(Address address, Entries spec, boolean anew) implements Step
             archive.end();
         } catch (IOException failed) {
             throw new UserError(
-                    "%s: %s was not made by \"%s\": %s"
+                    "%s: failed to build %s with \"%s\": %s"
                             .formatted(address, archive.file(), String.join(" ", words), failed.getMessage()),
                     failed);
         }

@@ -17,18 +17,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What is in an image archive as {@code docker save} writes it, compressed or not, read from its {@code manifest.json}.
- * Format: the Docker Image Specification v1.2, "Combined Image JSON + Filesystem Changeset Format".
+ * The images in an archive written by {@code docker save}, as listed in its {@code manifest.json}. The archive may be
+ * gzip-compressed. The format is defined in the Docker Image Specification v1.2, "Combined Image JSON + Filesystem
+ * Changeset Format".
  */
 public record ImageArchive(List<Image> images) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /**
-     * One image.
+     * An image in the archive.
      *
-     * @param tags its names, {@code web:1}
-     * @param id what an engine calls it once it is loaded, {@code sha256:...}
+     * @param tags the image's tags, such as {@code web:1}
+     * @param id the image ID that an engine reports after loading it, {@code sha256:...}
      */
     public record Image(List<String> tags, String id) {
         public Image {
@@ -40,7 +41,11 @@ public record ImageArchive(List<Image> images) {
         images = List.copyOf(images);
     }
 
-    /** Reads an archive's list of images; IOException says in words what is wrong with the file. */
+    /**
+     * Reads the list of images from an archive.
+     *
+     * @throws IOException with a user-facing message if the file is not a readable image archive
+     */
     public static ImageArchive of(Path file) throws IOException {
         try {
             return new ImageArchive(imagesIn(manifest(file)));
@@ -49,7 +54,7 @@ public record ImageArchive(List<Image> images) {
         }
     }
 
-    /** Writes an archive of no images, for where only a file is needed that can be read as one. */
+    /** Writes a valid archive that contains no images, for use as a placeholder. */
     public static void writeEmpty(Path file) throws IOException {
         byte[] none = "[]".getBytes(StandardCharsets.UTF_8);
         TarArchiveEntry entry = new TarArchiveEntry("manifest.json");
@@ -69,7 +74,7 @@ public record ImageArchive(List<Image> images) {
                 }
             }
         }
-        throw new IOException("it has no manifest.json, as docker save writes one");
+        throw new IOException("it has no manifest.json (`docker save` writes one)");
     }
 
     private static InputStream opened(Path file) throws IOException {
@@ -90,7 +95,10 @@ public record ImageArchive(List<Image> images) {
         return images;
     }
 
-    /** {@code <digest>.json} in older archives, {@code blobs/sha256/<digest>} in newer ones. */
+    /**
+     * Extracts the digest from a config path, which is {@code <digest>.json} in older archives and {@code
+     * blobs/sha256/<digest>} in newer ones.
+     */
     private static String digestIn(String config) {
         return config.substring(config.lastIndexOf('/') + 1).replaceFirst("\\.json$", "");
     }

@@ -7,7 +7,7 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.IOException;
 
-/** Removes an image archive that skep made; one that was there before stays. */
+/** Deletes an image archive that skep built. An archive that existed before is left in place. */
 record RemoveArchive(Address address, Entries spec) implements Step {
 
     @Override

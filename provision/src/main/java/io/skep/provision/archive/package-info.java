@@ -1,4 +1,4 @@
-/** Image archives on the machine that runs skep: made where they are missing, read to know what is in them. */
+/** Builds missing image archives on the machine that runs skep, and reads which images they contain. */
 @NullMarked
 package io.skep.provision.archive;
 

@@ -2,14 +2,14 @@ package io.skep.provision.audit;
 
 import java.util.List;
 
-/** A list for one line of a table. */
+/** Shortens a list of names so that it fits on one line of a table. */
 final class AbbreviatedList {
 
     private static final int SHOWN = 3;
 
     private AbbreviatedList() {}
 
-    /** The first of them by name, and how many more there are. */
+    /** Returns the first few distinct names in sorted order, followed by a count of the rest. */
     static String of(List<String> names) {
         List<String> sorted = names.stream().distinct().sorted().toList();
         String shown = String.join(", ", sorted.subList(0, Math.min(SHOWN, sorted.size())));

@@ -15,22 +15,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one look at a host told, for the benchmark; what it did not tell is empty.
+ * The data that {@link AuditProbe} collected from a host for the CIS benchmark. Anything that the host did not report
+ * is empty.
  *
- * @param info what the running engine says of itself
- * @param settings what is in daemon.json
- * @param arguments the words of the engine's command line
- * @param places where things are, by name: {@code dockerd}, {@code docker.service}, {@code root}
- * @param files owner and mode of files, folders and sockets, by path
- * @param rules of the audit daemon, as auditctl takes them
- * @param trusted members of the group docker
- * @param apart whether the engine's files are on a file system of their own
- * @param sockets where its socket unit listens
- * @param managers where somebody listens for managers
- * @param containers that run
- * @param networks overlays that the engine knows
- * @param shells identifiers of containers, in which an SSH server runs
- * @param free identifiers of containers whose first program can get new privileges, whatever is set now
+ * @param info the running engine's {@code docker info}
+ * @param settings the contents of daemon.json
+ * @param arguments the engine's command-line arguments
+ * @param places paths by logical name, such as {@code dockerd}, {@code docker.service} and {@code root} (the data root)
+ * @param files the owner and mode of files, directories and sockets, by path
+ * @param rules the auditd rules, in auditctl syntax
+ * @param trusted the members of the docker group
+ * @param apart whether the data root is on a separate file system
+ * @param sockets the addresses on which the docker.socket unit listens
+ * @param managers the local addresses that listen on the swarm management port
+ * @param containers the running containers
+ * @param networks the overlay networks known to the engine
+ * @param shells the IDs of containers that run an SSH server
+ * @param free the IDs of containers whose main process can gain new privileges, regardless of the current settings
  */
 public record AuditFacts(
         Entries info,
@@ -48,17 +49,17 @@ public record AuditFacts(
         Set<String> shells,
         Set<String> free) {
 
-    /** Flags of the engine that may be written short, and their names. */
+    /** Maps dockerd's short flags to their long names. */
     private static final Map<String, String> SHORT = Map.of("-D", "--debug", "-H", "--host", "-l", "--log-level");
 
     /**
-     * Whose a file is.
+     * The mode and ownership of a file.
      *
-     * @param owner {@code user:group}
+     * @param owner the owner as {@code user:group}
      */
     public record Owned(int mode, String owner) {}
 
-    /** Reads what {@link AuditProbe#COMMAND} printed. */
+    /** Parses the output of {@link AuditProbe#COMMAND}. */
     static AuditFacts parse(String printed) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
         printed.lines().forEach(line -> {
@@ -69,8 +70,8 @@ public record AuditFacts(
                 first(lines, "info"),
                 first(lines, "daemon"),
                 all(lines, "argument").stream().map(AuditFacts::inFull).toList(),
-                places(all(lines, "place")),
-                files(all(lines, "file")),
+                parsePaths(all(lines, "place")),
+                parseFiles(all(lines, "file")),
                 all(lines, "rule"),
                 all(lines, "trusted").stream()
                         .flatMap(members -> List.of(members.split(",", -1)).stream())
@@ -85,43 +86,43 @@ public record AuditFacts(
                 new TreeSet<>(all(lines, "free")));
     }
 
-    /** Whether an engine answers. */
+    /** Returns whether an engine is running and responding. */
     boolean runs() {
         return Values.textOf(info, "version").filter(text -> !text.isEmpty()).isPresent();
     }
 
-    /** Whether the engine is a node of a swarm, or was one. */
+    /** Returns whether the engine is, or was, a swarm node: its swarm state is anything but inactive. */
     boolean inSwarm() {
         return Values.textOf(info, "swarm")
                 .filter(state -> !state.equals("inactive"))
                 .isPresent();
     }
 
-    /** Whether the engine names such a means of protection: {@code name=seccomp}. */
+    /** Returns whether the engine reports a security option with the given prefix, such as {@code name=seccomp}. */
     boolean guards(String beginning) {
         return Values.textsOf(info, "security").stream().anyMatch(each -> each.startsWith(beginning));
     }
 
-    /** Where a thing is, by its name or path; empty where it is not there. */
+    /** Resolves a logical name or a path to a path, or returns empty if the file does not exist. */
     Optional<String> path(String name) {
         return Optional.ofNullable(places.get(name))
                 .or(() -> files.containsKey(name) ? Optional.of(name) : Optional.empty());
     }
 
-    /** Whose a thing is, by its name or path; empty where it is not there. */
+    /** Returns the permissions of the file with the given logical name or path, or empty if it does not exist. */
     Optional<Owned> owned(String name) {
         return path(name).flatMap(path -> Optional.ofNullable(files.get(path)));
     }
 
-    /** A setting of the engine, from its file or its command line; empty where nobody set it. */
+    /** Returns an engine setting from daemon.json or from the command line, or empty if it is not set. */
     Optional<String> setting(String key) {
         return Values.textOf(settings, key).or(() -> said("--" + key).stream().findFirst());
     }
 
     /**
-     * Whether anything is set.
+     * Returns whether a setting has a non-empty value in daemon.json or appears on the command line.
      *
-     * @param flag its name on the command line, where lists are in the singular
+     * @param flag the name of the command-line flag, which is singular for list settings
      */
     boolean sets(String key, String flag) {
         boolean written = switch (settings.get(key)) {
@@ -134,7 +135,10 @@ public record AuditFacts(
         return written || !said("--" + flag).isEmpty();
     }
 
-    /** A flag's values on the command line, written behind it or as the next word; {@code true} for one without. */
+    /**
+     * Returns a flag's values from the command line, given as {@code --flag=value} or {@code --flag value}. A flag
+     * without a value yields {@code true}.
+     */
     List<String> said(String flag) {
         List<String> said = new ArrayList<>();
         for (int word = 0; word < arguments.size(); word++) {
@@ -149,7 +153,7 @@ public record AuditFacts(
         return said;
     }
 
-    /** A word of the command line with its flag's long name: {@code --host=fd://} for {@code -Hfd://}. */
+    /** Expands a short flag to its long form, for example {@code -Hfd://} to {@code --host=fd://}. */
     private static String inFull(String word) {
         String flag = word.substring(0, Math.min(2, word.length()));
         String rest = word.substring(flag.length()).replaceFirst("^=", "");
@@ -166,7 +170,7 @@ public record AuditFacts(
         return List.copyOf(lines.getOrDefault(key, List.of()));
     }
 
-    private static SortedMap<String, String> places(List<String> lines) {
+    private static SortedMap<String, String> parsePaths(List<String> lines) {
         TreeMap<String, String> places = new TreeMap<>();
         lines.stream()
                 .map(line -> line.split(" ", 2))
@@ -175,7 +179,7 @@ public record AuditFacts(
         return places;
     }
 
-    private static SortedMap<String, Owned> files(List<String> lines) {
+    private static SortedMap<String, Owned> parseFiles(List<String> lines) {
         TreeMap<String, Owned> files = new TreeMap<>();
         lines.stream()
                 .map(line -> line.split(" ", 3))

@@ -8,9 +8,12 @@ import io.skep.provision.engine.daemon.Rootless;
 import java.time.Duration;
 
 /**
- * One look at a host, for all items at once. Needs nothing there but a shell and coreutils; what is missing is not told. An engine that is not
- * running is not asked: that would start it, through its socket. One that runs and does not answer makes the look fail, as nothing could be
- * said of its containers. Of containers no environment is read, as secrets stand there.
+ * Collects the data for all CIS controls from a host with one read-only command. The host needs only a shell and
+ * coreutils; data from missing tools is omitted.
+ *
+ * <p>A stopped engine is not queried, because socket activation would start it. If the engine is running but does not
+ * respond, the probe fails, because its containers cannot be audited. The environment variables of containers are never
+ * read, because they contain secrets.
  */
 public final class AuditProbe {
 
@@ -103,16 +106,16 @@ public final class AuditProbe {
             exit 0
             """.formatted(Rootless.ASKABLE, INFO, CONTAINER);
 
-    /** The look as it is sent. */
+    /** The command that runs the probe on a host. */
     static final Command COMMAND = Command.reading("sh", "-c", SCRIPT).within(Duration.ofSeconds(90));
 
     private AuditProbe() {}
 
-    /** Looks, in one round trip. */
+    /** Collects a host's audit data in one round trip. */
     public static AuditFacts at(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
         if (!output.ok()) {
-            throw new RemoteException("it cannot be read there: " + output.err().strip(), false);
+            throw new RemoteException("the audit script failed: " + output.err().strip(), false);
         }
         return AuditFacts.parse(output.out());
     }

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The items of the CIS Docker Benchmark, numbered as in its version 1.6, in its order. A new one is a line in the table of its section.
+ * The controls of the CIS Docker Benchmark, numbered and ordered as in version 1.6. To add a control, add an entry to
+ * the list in the class for its section.
  */
 public final class CisBenchmark {
 
-    /** The version whose numbers are used. */
+    /** The benchmark version whose numbering is used. */
     public static final String VERSION = "1.6";
 
-    /** All of them. */
+    /** All controls, in benchmark order. */
     public static final List<CisControl> ITEMS = Stream.of(
                     HostControls.ALL, DaemonControls.ALL, FileControls.ALL, ImageControls.ALL, ContainerControls.ALL, SwarmControls.ALL)
             .flatMap(List::stream)

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What may be asked of a container, as the engine describes it. */
+/** Answers security questions about a container from its {@code docker inspect} data. */
 final class ContainerInspection {
 
-    /** What a container may do where nobody says anything: the engine's default. */
+    /** The capabilities that the engine grants to a container by default. */
     private static final Set<String> USUAL_CAPABILITIES = Set.of(
             "AUDIT_WRITE",
             "CHOWN",
@@ -36,7 +36,10 @@ final class ContainerInspection {
 
     private ContainerInspection() {}
 
-    /** Its name; of a swarm's task without the identifiers at its end, its own and for a global service the node's. */
+    /**
+     * Returns the container's name. For a swarm task, it strips the trailing task ID and, for a global service, the
+     * node ID.
+     */
     static String name(Entries container) {
         return Values.textOf(container, "name")
                 .orElse("?")
@@ -53,7 +56,7 @@ final class ContainerInspection {
         return user.isEmpty() || user.equals("0") || user.equals("root");
     }
 
-    /** Whether its namespace of a kind is the host's. */
+    /** Returns whether the given namespace mode, such as {@code PidMode}, is {@code host}. */
     static boolean shares(Entries container, String mode) {
         return Values.textOf(host(container), mode).filter("host"::equals).isPresent();
     }
@@ -62,18 +65,24 @@ final class ContainerInspection {
         return Values.boolOf(host(container), setting).orElse(false);
     }
 
-    /** A number among its settings; 0 where there is none. */
+    /** Returns a numeric HostConfig setting, or 0 if it is not set. */
     static long number(Entries container, String setting) {
         return Values.longOf(host(container), setting).orElse(0L);
     }
 
-    /** Whether it is under such an option of security, {@code seccomp=unconfined}; older engines have a colon there. */
+    /**
+     * Returns whether the container has a security option such as {@code seccomp=unconfined}. Older engines separate
+     * the name and value with a colon.
+     */
     static boolean secured(Entries container, String option) {
         return Values.textsOf(host(container), "SecurityOpt").stream()
                 .anyMatch(each -> each.replace(':', '=').startsWith(option));
     }
 
-    /** Whether it may do more than is usual; a privileged one may do all, and has nothing added. */
+    /**
+     * Returns whether the container has capabilities beyond the defaults. A privileged container has all of them,
+     * although its CapAdd list is empty.
+     */
     static boolean isMoreCapable(Entries container) {
         return isPrivileged(container)
                 || Values.textsOf(host(container), "CapAdd").stream()
@@ -85,22 +94,25 @@ final class ContainerInspection {
         return is(container, "Privileged");
     }
 
-    /** Whether devices of the host are in it; in a privileged one all are, and none is listed. */
+    /**
+     * Returns whether the container can access host devices. A privileged container can access all of them, although
+     * none is listed.
+     */
     static boolean hasDevices(Entries container) {
         return isPrivileged(container) || has(container, "Devices");
     }
 
     /**
-     * Whether its system calls are not filtered.
+     * Returns whether the container runs without a seccomp profile.
      *
-     * @param usual whether the engine filters where nobody says anything; never those of a privileged one
+     * @param usual whether the engine applies a default profile; that profile never applies to a privileged container
      */
     static boolean isUnfiltered(Entries container, boolean usual) {
         return secured(container, "seccomp=unconfined")
                 || (!secured(container, "seccomp=") && (!usual || isPrivileged(container)));
     }
 
-    /** Whether it has no share of the CPU of its own, 1024 being everybody's, and no limit. */
+    /** Returns whether the container has neither a CPU limit nor CPU shares other than the default of 1024. */
     static boolean isUnlimitedInCpu(Entries container) {
         long shares = number(container, "CpuShares");
         return (shares == 0 || shares == USUAL_SHARES)
@@ -122,7 +134,7 @@ final class ContainerInspection {
         };
     }
 
-    /** Whether it has one of the host's own folders, or may write into one. */
+    /** Returns whether the container mounts a host system directory, or has a writable mount below one. */
     static boolean mountsTheHost(Entries container) {
         return mounts(container).anyMatch(mount -> {
             String source = Values.textOf(mount, "Source").orElse("");

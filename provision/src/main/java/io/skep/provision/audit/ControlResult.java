@@ -1,9 +1,9 @@
 package io.skep.provision.audit;
 
 /**
- * A verdict and its reason.
+ * The outcome of evaluating one control on one host.
  *
- * @param why a few words, without a full stop
+ * @param why a short explanation, without a trailing period
  */
 public record ControlResult(ControlStatus verdict, String why) {
 
@@ -23,12 +23,12 @@ public record ControlResult(ControlStatus verdict, String why) {
         return new ControlResult(ControlStatus.BY_HAND, why);
     }
 
-    /** Passes or fails. */
+    /** Returns a passing or a failing result. */
     static ControlResult of(boolean passes, String why) {
         return passes ? pass(why) : fail(why);
     }
 
-    /** The same with more of a reason. */
+    /** Returns a copy with more detail appended to the reason. */
     ControlResult and(String more) {
         return new ControlResult(verdict, why + "; " + more);
     }

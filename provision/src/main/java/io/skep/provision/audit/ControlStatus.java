@@ -1,12 +1,15 @@
 package io.skep.provision.audit;
 
-/** What can be said of a host and one item of the benchmark. */
+/**
+ * The status of one CIS control on one host. The constant names, in lower case, appear in the JSON output of {@code
+ * skep audit}.
+ */
 public enum ControlStatus {
     PASS("pass"),
     FAIL("fail"),
-    /** The host has nothing that the item is about. */
+    /** The host does not have what the control checks. */
     NOT_APPLICABLE("not applicable"),
-    /** Only a person can tell. */
+    /** The control requires manual review. */
     BY_HAND("by hand");
 
     private final String words;
@@ -15,7 +18,7 @@ public enum ControlStatus {
         this.words = words;
     }
 
-    /** As people read it. */
+    /** Returns the text shown in the audit report. */
     public String words() {
         return words;
     }

@@ -6,66 +6,66 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Section 2: how the engine is set. */
+/** The controls in section 2 of the CIS benchmark: the configuration of the Docker daemon. */
 final class DaemonControls {
 
     static final List<CisControl> ALL = List.of(
-            CisControl.engine("2.1", "The engine runs without root where that is possible", DaemonControls::rootless),
-            set("2.2", "Containers on the default bridge do not reach each other", "icc", "true", "false"),
-            CisControl.setting("2.3", "The engine's log is at the level info", "log-level", sight -> {
+            CisControl.engine("2.1", "The engine runs rootless where possible", DaemonControls::rootless),
+            set("2.2", "Traffic between containers on the default bridge is blocked", "icc", "true", "false"),
+            CisControl.setting("2.3", "The engine's log level is info", "log-level", sight -> {
                 boolean debug = sight.setting("debug").filter("true"::equals).isPresent();
                 String level = debug ? "debug" : sight.setting("log-level").orElse("info");
-                return ControlResult.of(level.equals("info"), "it is at " + level);
+                return ControlResult.of(level.equals("info"), "the log level is " + level);
             }),
-            set("2.4", "The engine may change the rules of iptables", "iptables", "true", "true"),
-            CisControl.setting("2.5", "No registry is used without a valid certificate", "insecure-registries", sight -> {
+            set("2.4", "The engine is allowed to manage iptables rules", "iptables", "true", "true"),
+            CisControl.setting("2.5", "No insecure registries are configured", "insecure-registries", sight -> {
                 boolean any = sight.sets("insecure-registries", "insecure-registry");
-                return ControlResult.of(!any, any ? "some are" : "none is");
+                return ControlResult.of(!any, any ? "insecure-registries is set" : "insecure-registries is not set");
             }),
             CisControl.setting("2.6", "The storage driver is not aufs", "storage-driver", sight -> {
                 String driver = Values.textOf(sight.info(), "driver").orElse("");
-                return ControlResult.of(!driver.equals("aufs"), "it is " + driver);
+                return ControlResult.of(!driver.equals("aufs"), "the storage driver is " + driver);
             }),
-            CisControl.engine("2.7", "Who comes over TCP needs a certificate", DaemonControls::certificates),
-            CisControl.setting("2.8", "Containers have limits (ulimits) where none is written", "default-ulimits", sight -> {
+            CisControl.engine("2.7", "TCP clients must present a TLS certificate", DaemonControls::certificates),
+            CisControl.setting("2.8", "Default ulimits are configured", "default-ulimits", sight -> {
                 boolean any = sight.sets("default-ulimits", "default-ulimit");
                 return ControlResult.of(
-                        any, any ? "they have" : "none; options = { default-ulimits = { ... } } gives them some");
+                        any, any ? "default-ulimits is set" : "default-ulimits is not set; add options = { default-ulimits = { ... } }");
             }),
-            CisControl.setting("2.9", "Root in a container is not root of the host", "userns-remap", sight -> {
+            CisControl.setting("2.9", "User namespace remapping is enabled", "userns-remap", sight -> {
                 boolean maps = sight.guards("name=userns");
-                return ControlResult.of(maps, "users are " + (maps ? "" : "not ") + "mapped to others");
+                return ControlResult.of(maps, "users are " + (maps ? "" : "not ") + "remapped");
             }),
-            set("2.10", "Containers are in the usual control group", "cgroup-parent", "", ""),
-            CisControl.setting("2.11", "The size of base devices is the usual one", "storage-opts", DaemonControls::baseSize),
-            CisControl.setting("2.12", "A plugin decides what clients may do", "authorization-plugins", sight -> {
+            set("2.10", "The engine uses the default cgroup parent", "cgroup-parent", "", ""),
+            CisControl.setting("2.11", "The base device size is left at its default", "storage-opts", DaemonControls::baseSize),
+            CisControl.setting("2.12", "An authorization plugin controls client access", "authorization-plugins", sight -> {
                 boolean any = sight.sets("authorization-plugins", "authorization-plugin");
-                return ControlResult.of(any, any ? "one does" : "there is none");
+                return ControlResult.of(any, any ? "a plugin is configured" : "no plugin is configured");
             }),
-            CisControl.setting("2.13", "Logs of containers leave the host", "log-driver", DaemonControls::logs),
-            set("2.14", "Containers cannot get new privileges", "no-new-privileges", "false", "true"),
-            CisControl.setting("2.15", "Containers go on while the engine is restarted", "live-restore", sight -> {
+            CisControl.setting("2.13", "Container logs are sent to a remote system", "log-driver", DaemonControls::logs),
+            set("2.14", "Containers cannot gain new privileges by default", "no-new-privileges", "false", "true"),
+            CisControl.setting("2.15", "Containers keep running while the engine restarts", "live-restore", sight -> {
                 boolean on = Values.boolOf(sight.info(), "restore").orElse(false);
                 return sight.inSwarm()
-                        ? ControlResult.none("no node of a swarm can have live-restore")
+                        ? ControlResult.none("swarm nodes do not support live-restore")
                         : ControlResult.of(on, "live-restore is " + (on ? "on" : "off"));
             }),
-            set("2.16", "Ports are published without a proxy program", "userland-proxy", "true", "false"),
-            CisControl.setting("2.17", "System calls of containers are filtered (seccomp)", "seccomp-profile", sight -> {
+            set("2.16", "The userland proxy is disabled", "userland-proxy", "true", "false"),
+            CisControl.setting("2.17", "The engine applies a default seccomp profile", "seccomp-profile", sight -> {
                 boolean on = filters(sight);
-                return ControlResult.of(on, "they are " + (on ? "" : "not ") + "filtered");
+                return ControlResult.of(on, "system calls are " + (on ? "" : "not ") + "filtered");
             }),
-            CisControl.setting("2.18", "Experimental features are off", "experimental", sight -> {
+            CisControl.setting("2.18", "Experimental features are disabled", "experimental", sight -> {
                 boolean on = Values.boolOf(sight.info(), "experimental").orElse(false);
-                return ControlResult.of(!on, "they are " + (on ? "on" : "off"));
+                return ControlResult.of(!on, "experimental is " + (on ? "on" : "off"));
             }));
 
-    /** Log drivers that write on the host itself, or nowhere. */
+    /** The log drivers that keep logs on the host or discard them. */
     private static final Set<String> HERE = Set.of("json-file", "local", "none");
 
     private DaemonControls() {}
 
-    /** A key of daemon.json that must have one value. */
+    /** Creates a control that requires a daemon.json key to have a specific value. */
     private static CisControl set(String number, String title, String key, String usual, String wanted) {
         Function<AuditFacts, ControlResult> judge = sight -> {
             String value = sight.setting(key).orElse(usual);
@@ -74,26 +74,26 @@ final class DaemonControls {
         return CisControl.setting(number, title, key, judge);
     }
 
-    /** Whether the engine filters system calls of containers that say nothing of it. */
+    /** Returns whether the engine applies a seccomp profile to containers that do not specify one. */
     static boolean filters(AuditFacts sight) {
         return sight.guards("name=seccomp") && !sight.guards("name=seccomp,profile=unconfined");
     }
 
     private static ControlResult rootless(AuditFacts sight) {
         return sight.guards("name=rootless")
-                ? ControlResult.pass("it does")
-                : ControlResult.byHand("it runs as root, as overlays of a swarm need it");
+                ? ControlResult.pass("the engine runs rootless")
+                : ControlResult.byHand("the engine runs as root, which swarm overlay networks require");
     }
 
     private static ControlResult certificates(AuditFacts sight) {
-        // An address without a scheme is one of TCP.
+        // An address without a scheme is a TCP address.
         boolean open = Stream.concat(sight.said("--host").stream(), Values.textsOf(sight.settings(), "hosts").stream())
                         .anyMatch(host -> !host.startsWith("fd://") && !host.startsWith("unix://"))
                 || sight.sockets().stream().anyMatch(socket -> !socket.startsWith("/"));
         boolean asked = sight.setting("tlsverify").filter("true"::equals).isPresent();
         return open
-                ? ControlResult.of(asked, asked ? "it does" : "anybody who reaches the port is root there")
-                : ControlResult.none("it does not listen on TCP");
+                ? ControlResult.of(asked, asked ? "tlsverify is enabled" : "anyone who can reach the port has root access to the host")
+                : ControlResult.none("the engine does not listen on TCP");
     }
 
     private static ControlResult baseSize(AuditFacts sight) {
@@ -106,7 +106,7 @@ final class DaemonControls {
     private static ControlResult logs(AuditFacts sight) {
         String driver = Values.textOf(sight.info(), "logging").orElse("");
         return driver.equals("journald")
-                ? ControlResult.byHand("they are in the host's journal; where that goes, only you know")
+                ? ControlResult.byHand("logs go to journald; check whether the host forwards its journal")
                 : ControlResult.of(!HERE.contains(driver), "the log driver is " + driver);
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Section 3: whose the engine's files are, and who may do what with them. */
+/** The controls in section 3 of the CIS benchmark: the ownership and permissions of the engine's files. */
 final class FileControls {
 
     private static final String ROOT = "root:root";
@@ -19,12 +19,12 @@ final class FileControls {
             mode("3.4", "docker.socket", 0644),
             owner("3.5", "/etc/docker", ROOT),
             mode("3.6", "/etc/docker", 0755),
-            registries("3.7", "belong to root:root", owned -> owned.owner().equals(ROOT)),
-            registries("3.8", "have mode 444 or less", owned -> within(owned, 0444)),
-            certificate("3.9", "authorities", "tlscacert", of(ROOT)),
-            certificate("3.10", "authorities", "tlscacert", atMost(0444)),
-            certificate("3.11", "certificate", "tlscert", of(ROOT)),
-            certificate("3.12", "certificate", "tlscert", atMost(0444)),
+            registries("3.7", "are owned by root:root", owned -> owned.owner().equals(ROOT)),
+            registries("3.8", "have mode 444 or stricter", owned -> within(owned, 0444)),
+            certificate("3.9", "CA certificate", "tlscacert", of(ROOT)),
+            certificate("3.10", "CA certificate", "tlscacert", atMost(0444)),
+            certificate("3.11", "server certificate", "tlscert", of(ROOT)),
+            certificate("3.12", "server certificate", "tlscert", atMost(0444)),
             certificate("3.13", "private key", "tlskey", of(ROOT)),
             certificate("3.14", "private key", "tlskey", atMost(0400)),
             owner("3.15", "/run/docker.sock", "root:docker"),
@@ -38,20 +38,20 @@ final class FileControls {
             owner("3.23", "/run/containerd/containerd.sock", ROOT),
             mode("3.24", "/run/containerd/containerd.sock", 0660));
 
-    /** What is wanted of a file, in words, and whether one has it. */
+    /** A requirement for a file: its wording in the control's title, and the function that checks it. */
     private record Rule(String words, Function<Owned, ControlResult> judge) {}
 
     private FileControls() {}
 
     private static Rule of(String owner) {
         return new Rule(
-                "belongs to " + owner, owned -> ControlResult.of(owned.owner().equals(owner), "it is of " + owned.owner()));
+                "is owned by " + owner, owned -> ControlResult.of(owned.owner().equals(owner), "the owner is " + owned.owner()));
     }
 
     private static Rule atMost(int most) {
         return new Rule(
-                "has mode " + Integer.toOctalString(most) + " or less",
-                owned -> ControlResult.of(within(owned, most), "its mode is " + Integer.toOctalString(owned.mode())));
+                "has mode " + Integer.toOctalString(most) + " or stricter",
+                owned -> ControlResult.of(within(owned, most), "the mode is " + Integer.toOctalString(owned.mode())));
     }
 
     private static boolean within(Owned owned, int most) {
@@ -70,30 +70,30 @@ final class FileControls {
         return CisControl.of(
                 number,
                 name + " " + rule.words(),
-                sight -> sight.owned(name).map(rule.judge()).orElse(ControlResult.none("it is not there")));
+                sight -> sight.owned(name).map(rule.judge()).orElse(ControlResult.none("the file does not exist")));
     }
 
     private static CisControl certificate(String number, String what, String key, Rule rule) {
         return CisControl.of(
                 number,
-                "The file of the engine's " + what + " " + rule.words(),
+                "The engine's " + what + " " + rule.words(),
                 sight -> sight.setting(key)
                         .map(path -> sight.owned(path)
                                 .map(rule.judge())
-                                .orElse(ControlResult.byHand("it is at " + path + ", where nobody looked")))
-                        .orElse(ControlResult.none("the engine has none")));
+                                .orElse(ControlResult.byHand("the audit did not inspect " + path)))
+                        .orElse(ControlResult.none("not configured")));
     }
 
     private static CisControl registries(String number, String words, Predicate<Owned> right) {
-        return CisControl.of(number, "Certificates of registries " + words, sight -> {
+        return CisControl.of(number, "Registry certificates " + words, sight -> {
             List<String> wrong = sight.files().entrySet().stream()
                     .filter(file -> file.getKey().startsWith(REGISTRIES) && !right.test(file.getValue()))
                     .map(Map.Entry::getKey)
                     .toList();
             boolean any = sight.files().keySet().stream().anyMatch(path -> path.startsWith(REGISTRIES));
             return any
-                    ? ControlResult.of(wrong.isEmpty(), wrong.isEmpty() ? "all do" : "not so: " + AbbreviatedList.of(wrong))
-                    : ControlResult.none("there are none");
+                    ? ControlResult.of(wrong.isEmpty(), wrong.isEmpty() ? "all certificates comply" : "not compliant: " + AbbreviatedList.of(wrong))
+                    : ControlResult.none("no registry certificates are installed");
         });
     }
 }

@@ -7,19 +7,19 @@ import io.skep.provision.engine.daemon.Hardening;
 import java.util.List;
 
 /**
- * What the benchmark says of one host.
+ * The results of the CIS benchmark for one host.
  *
- * @param lines one for each item, in its order
+ * @param lines one result for each control, in benchmark order
  */
 public record HostAudit(List<Line> lines) {
 
-    /** An item and what became of it. */
+    /** A control and its result. */
     public record Line(CisControl item, ControlResult judgement) {}
 
     /**
-     * Judges. Pure.
+     * Evaluates every control. Has no side effects.
      *
-     * @param engine what the topology asks of its engine; nothing where it asks for none
+     * @param engine the desired configuration of the host's engine; empty if the topology declares no engine
      */
     public static HostAudit of(AuditFacts sight, Entries engine) {
         Entries asked = Hardening.asked(engine);
@@ -28,25 +28,28 @@ public record HostAudit(List<Line> lines) {
                 .toList());
     }
 
-    /** How many ended so. */
+    /** Returns the number of controls that have the given status. */
     public long count(ControlStatus verdict) {
         return lines.stream()
                 .filter(line -> line.judgement().verdict() == verdict)
                 .count();
     }
 
-    /** Somebody who wrote a setting is told that it is his own, and somebody who has not applied yet that he may. */
+    /**
+     * Adds a hint to a failed control whose setting is in the topology: either the topology sets the failing value, or
+     * it sets another value that has not been applied yet.
+     */
     private static ControlResult withItsCause(CisControl item, ControlResult judgement, AuditFacts sight, Entries asked) {
         Value wanted = Values.revealed(asked.get(item.setting()));
         if (judgement.verdict() != ControlStatus.FAIL || wanted instanceof Value.Nothing) {
             return judgement;
         }
         if (wanted.equals(sight.settings().get(item.setting()))) {
-            return judgement.and("the topology says so itself");
+            return judgement.and("the topology sets this value");
         }
-        // What it asks for may fail as well, so it is told and not called better.
+        // The desired value may fail the control too, so report it without calling it a fix.
         boolean secret = asked.get(item.setting()) instanceof Value.Secret;
-        String other = secret ? "another" : Values.textOf(asked, item.setting()).orElse("another");
-        return judgement.and("the topology asks for " + other + ", and apply sets it");
+        String other = secret ? "another value" : Values.textOf(asked, item.setting()).orElse("another value");
+        return judgement.and("the topology specifies " + other + ", which `skep apply` will set");
     }
 }

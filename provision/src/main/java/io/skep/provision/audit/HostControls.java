@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Section 1: the host itself. */
+/** The controls in section 1 of the CIS benchmark: the configuration of the host. */
 final class HostControls {
 
     static final List<CisControl> ALL = List.of(
-            CisControl.of("1.1.1", "The engine's files are on a file system of their own", HostControls::apart),
-            CisControl.of("1.1.2", "Only trusted users are in the group docker", HostControls::trusted),
+            CisControl.of("1.1.1", "The data root is on a separate file system", HostControls::apart),
+            CisControl.of("1.1.2", "Only trusted users are in the docker group", HostControls::trusted),
             audited("1.1.3", "dockerd"),
             audited("1.1.4", "/run/containerd"),
             audited("1.1.5", "root"),
@@ -26,8 +26,8 @@ final class HostControls {
             audited("1.1.16", "containerd-shim-runc-v1"),
             audited("1.1.17", "containerd-shim-runc-v2"),
             audited("1.1.18", "runc"),
-            CisControl.byHand("1.2.1", "The host is hardened", "that is a benchmark of its own, for its system"),
-            CisControl.byHand("1.2.2", "The engine is up to date", "skep plan tells which version is asked for and runs"));
+            CisControl.byHand("1.2.1", "The host's operating system is hardened", "use the benchmark for the host's operating system"),
+            CisControl.byHand("1.2.2", "The engine is up to date", "run `skep plan` to compare the desired and running versions"));
 
     private static final Pattern WATCHED = Pattern.compile("(?:-w +|path=|dir=)(\\S+)");
     private static final Pattern LEFT_OUT = Pattern.compile("^-[aA] +\\S*never");
@@ -37,30 +37,30 @@ final class HostControls {
     private static ControlResult apart(AuditFacts sight) {
         Optional<String> root = sight.path("root");
         return root.isEmpty()
-                ? ControlResult.none("there are none")
+                ? ControlResult.none("the data root does not exist")
                 : ControlResult.of(
-                        sight.apart(), root.get() + (sight.apart() ? " is one" : " shares one with other things"));
+                        sight.apart(), root.get() + (sight.apart() ? " is a separate file system" : " is not a separate file system"));
     }
 
     private static ControlResult trusted(AuditFacts sight) {
         return sight.trusted().isEmpty()
-                ? ControlResult.pass("nobody is in it")
-                : ControlResult.byHand("who is in it is as good as root: " + AbbreviatedList.of(sight.trusted()));
+                ? ControlResult.pass("the group has no members")
+                : ControlResult.byHand("these members have root-equivalent access: " + AbbreviatedList.of(sight.trusted()));
     }
 
     private static CisControl audited(String number, String name) {
-        String thing = name.equals("root") ? "the engine's files" : name;
+        String thing = name.equals("root") ? "the data root" : name;
         return CisControl.of(
                 number,
-                "Whoever touches " + thing + " is recorded by auditd",
+                "An auditd rule monitors " + thing,
                 sight -> sight.path(name)
                         .map(path -> watched(sight.rules(), path)
-                                ? ControlResult.pass(path + " is watched")
-                                : ControlResult.fail("no rule watches " + path))
-                        .orElse(ControlResult.none("it is not there")));
+                                ? ControlResult.pass(path + " is monitored")
+                                : ControlResult.fail("no rule monitors " + path))
+                        .orElse(ControlResult.none("the path does not exist")));
     }
 
-    /** A rule about a folder is about all that is in it. */
+    /** Returns whether an auditd rule covers the path. A rule for a directory covers everything below it. */
     private static boolean watched(List<String> rules, String path) {
         return rules.stream()
                 .filter(rule -> !LEFT_OUT.matcher(rule).find())

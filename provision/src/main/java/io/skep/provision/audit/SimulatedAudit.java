@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** What a host of a simulated world answers to this package's look: its engine's settings are true, and nothing runs in containers. */
+/**
+ * Simulates a host's response to {@link AuditProbe}. The response reflects the simulated engine's settings and lists no
+ * containers.
+ */
 public final class SimulatedAudit {
 
     private static final String DAEMON = "/etc/docker/daemon.json";
@@ -14,11 +17,11 @@ public final class SimulatedAudit {
     private SimulatedAudit() {}
 
     /**
-     * Its answer; empty for any other command.
+     * Returns the response to the audit command, or empty for any other command.
      *
-     * @param files of the host, by path
-     * @param engine the version of the running engine; empty where none runs
-     * @param swarm the engine's own place in a swarm, asked where somebody wants to know
+     * @param files the host's files, by path
+     * @param engine the version of the running engine, or an empty string if none is running
+     * @param swarm supplies the engine's swarm state on demand
      */
     public static Optional<CommandResult> answer(
             Command command, SortedMap<String, String> files, String engine, Supplier<String> swarm) {

@@ -1,4 +1,4 @@
-/** The CIS Docker Benchmark, item by item, judged of what one look at a host told. Changes nothing there. */
+/** Evaluates the controls of the CIS Docker Benchmark against data that one read-only command collects from a host. */
 @NullMarked
 package io.skep.provision.audit;
 

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The processors that programs and images are made for. Numbers: elf(5), {@code e_machine}. */
+/**
+ * The CPU architectures for which binaries and images are built. The numbers are the {@code e_machine} values from
+ * elf(5).
+ */
 public enum Architecture {
     AMD64("x86_64", 62),
     ARM64("aarch64", 183),
@@ -12,7 +15,7 @@ public enum Architecture {
     PPC64LE("ppc64le", 21),
     S390X("s390x", 22);
 
-    /** So many bytes of a program tell what it is for. */
+    /** The number of leading bytes of an ELF binary that identify its architecture. */
     static final int HEAD = 20;
 
     private static final int BIG_ENDIAN = 2;
@@ -25,24 +28,24 @@ public enum Architecture {
         this.machine = machine;
     }
 
-    /** Docker's word for it: {@code amd64}. */
+    /** Returns Docker's name for this architecture, such as {@code amd64}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The one that Docker's word means; empty where it is none of these. */
+    /** Returns the architecture with the given Docker name, or empty if it is unknown. */
     public static Optional<Architecture> of(String word) {
         return Arrays.stream(values()).filter(each -> each.word().equals(word)).findFirst();
     }
 
-    /** The one that a kernel tells of: {@code x86_64}, {@code armv7l}. */
+    /** Returns the architecture for a kernel machine name such as {@code x86_64} or {@code armv7l}. */
     public static Optional<Architecture> ofKernel(String told) {
         return Arrays.stream(values())
                 .filter(each -> told.startsWith(each.kernel))
                 .findFirst();
     }
 
-    /** What a program is made for, by its first {@link #HEAD} bytes. */
+    /** Returns the architecture of an ELF binary, given its first {@link #HEAD} bytes. */
     static Optional<Architecture> ofProgram(byte[] head) {
         if (head.length < HEAD || head[0] != 0x7f || head[1] != 'E' || head[2] != 'L' || head[3] != 'F') {
             return Optional.empty();

@@ -17,8 +17,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.ZipException;
 
 /**
- * An open bundle: a ZIP file, so that each part is read where it is, without unpacking the others. Whatever is wrong with it is an
- * IOException that says so with its name. Used by one thread; every user opens one.
+ * An open bundle. A bundle is a ZIP file, so each part can be read in place without extracting the others. Every
+ * problem is reported as an IOException whose message names the file.
+ *
+ * <p>Not thread-safe: each caller opens its own instance.
  */
 public final class Bundle implements AutoCloseable {
 
@@ -29,7 +31,7 @@ public final class Bundle implements AutoCloseable {
     private final FileSystem inside;
     private final BundleManifest manifest;
 
-    /** What would be another after any change of a file. */
+    /** Identifies one version of a file. Any modification of the file produces a different value. */
     private record Stamp(Path file, long size, FileTime changed) {
         static Stamp of(Path file) throws IOException {
             return new Stamp(file.toRealPath(), Files.size(file), Files.getLastModifiedTime(file));
@@ -42,10 +44,10 @@ public final class Bundle implements AutoCloseable {
         this.manifest = manifest;
     }
 
-    /** Opens one and reads its list of parts. */
+    /** Opens a bundle and reads its manifest. */
     public static Bundle open(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new NoSuchFileException("there is no file " + file);
+            throw new NoSuchFileException(file + " does not exist");
         }
         FileSystem inside = mounted(file);
         try {
@@ -60,10 +62,10 @@ public final class Bundle implements AutoCloseable {
         try {
             return FileSystems.newFileSystem(file, Map.of());
         } catch (ZipException | ProviderNotFoundException broken) {
-            // The list of what is in it stands at its end.
-            throw new IOException(file + " is no bundle, or its end is missing: copy it again", broken);
+            // A ZIP file's central directory is at its end, so a truncated bundle fails here.
+            throw new IOException(file + " is not a bundle, or it is truncated; copy it again", broken);
         } catch (AccessDeniedException closed) {
-            throw new IOException("you may not read " + file, closed);
+            throw new IOException("cannot read " + file + ": permission denied", closed);
         }
     }
 
@@ -71,23 +73,27 @@ public final class Bundle implements AutoCloseable {
         try {
             return BundleManifest.read(Files.readAllBytes(inside.getPath(BundleManifest.PATH)));
         } catch (NoSuchFileException none) {
-            throw new IOException(file + " is no bundle: it has no " + BundleManifest.PATH, none);
+            throw new IOException(file + " is not a bundle: it has no " + BundleManifest.PATH, none);
         } catch (IOException unreadable) {
             throw new IOException(file + " cannot be used: " + unreadable.getMessage(), unreadable);
         }
     }
 
-    /** What is in it. */
+    /** Returns the bundle's manifest. */
     public BundleManifest contents() {
         return manifest;
     }
 
-    /** Where a part can be read, until this is closed. */
+    /** Returns the path of a part. The path is valid until the bundle is closed. */
     Path path(BundlePart part) {
         return inside.getPath(part.path());
     }
 
-    /** Reads every part to its end and fails where one is not what was packed. A file that was found sound and did not change is not read again. */
+    /**
+     * Verifies the checksum of every part. A file that has already been verified and has not changed is not read again.
+     *
+     * @throws IOException if a part is corrupt
+     */
     public void check() throws IOException {
         CHECKING.lock();
         try {
@@ -105,12 +111,11 @@ public final class Bundle implements AutoCloseable {
     }
 
     private void check(BundlePart part) throws IOException {
-        String damaged = file + " is damaged: " + part.name() + " in it ";
+        String damaged = file + " is corrupt: part " + part.name() + " ";
         try {
             FileDigest found = FileDigest.of(path(part));
             if (!found.sha256().equals(part.sha256())) {
-                throw new IOException(damaged + "is not what was packed, its SHA-256 is " + found.sha256() + ", not "
-                        + part.sha256());
+                throw new IOException(damaged + "has SHA-256 " + found.sha256() + ", expected " + part.sha256());
             }
         } catch (ZipException | EOFException | NoSuchFileException broken) {
             throw new IOException(damaged + "cannot be read: " + broken.getMessage(), broken);

@@ -11,25 +11,25 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Makes a bundle on a machine that has all that belongs in it, or can fetch it.
+ * Creates a bundle on a machine that has, or can download, all of its parts.
  *
- * @param file to be written; what was there stays until the new one is whole
- * @param images their names
+ * @param file the bundle to write; an existing file is kept until the new one is complete
+ * @param images the names of the images to include
  */
 public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) {
 
-    /** Which engine goes in. */
+    /** Selects the engine to include. */
     public sealed interface Engine {
-        /** None: hosts have one. */
+        /** No engine, because the hosts already have one. */
         record None() implements Engine {}
 
-        /** One of Docker's static archives. */
+        /** One of Docker's static binary archives. */
         record Archive(Path file) implements Engine {}
 
-        /** A folder of packages for Debian or Ubuntu. */
+        /** A directory of packages for Debian or Ubuntu. */
         record Packages(Path folder) implements Engine {}
 
-        /** The packages that this machine's apt has. */
+        /** Packages downloaded with this machine's apt. */
         record Fetched() implements Engine {}
     }
 
@@ -37,12 +37,12 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
         images = new TreeSet<>(images);
     }
 
-    /** Packs everything, one part after the other, and gives the list of them. */
+    /** Writes all parts in sequence and returns the bundle's manifest. */
     public BundleManifest make(LocalPrograms programs) throws InterruptedException {
         if (!Files.isDirectory(parent())) {
-            throw new UserError("There is no folder " + parent() + " in which a bundle could be made.");
+            throw new UserError("Cannot create the bundle: directory " + parent() + " does not exist.");
         }
-        // Beside the bundle there is room for it, which a folder for temporary files may not have.
+        // Stage the parts next to the bundle, because the temporary directory may not have enough space.
         try (StagingDirectory work = StagingDirectory.anew(parent().resolve(file.getFileName() + ".parts"));
                 BundleWriter writer = new BundleWriter(file)) {
             Architecture architecture = switch (engine) {
@@ -66,7 +66,7 @@ public record BundleBuilder(Path file, Engine engine, SortedSet<String> images) 
             }
             return writer.finish(architecture);
         } catch (IOException failed) {
-            throw new UserError("The bundle " + file + " was not made: " + failed.getMessage(), failed);
+            throw new UserError("Failed to create bundle " + file + ": " + failed.getMessage(), failed);
         }
     }
 

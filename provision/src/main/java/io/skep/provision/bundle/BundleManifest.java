@@ -15,16 +15,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is in a bundle, and by which sum each part is known.
+ * Lists the parts of a bundle and their checksums.
  *
- * @param architecture of the hosts it is for
+ * @param architecture the architecture of the hosts that the bundle is for
  */
 public record BundleManifest(Architecture architecture, List<BundlePart> parts) {
 
-    /** Where it is in a bundle. */
+    /** The manifest's path inside a bundle. */
     static final String PATH = "manifest.json";
 
-    /** Another number is for what an older skep could not read. */
+    /** The format version. Change it only when older versions of skep could not read the bundle. */
     private static final int FORMAT = 1;
 
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
@@ -34,12 +34,12 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
         parts = List.copyOf(parts);
     }
 
-    /** The engine, whichever way it is packed; empty where there are only images. */
+    /** Returns the engine part in whichever form it is packaged, or empty if the bundle contains only images. */
     public Optional<BundlePart> engine() {
         return parts.stream().filter(part -> part.kind() != BundlePart.Kind.IMAGE).findFirst();
     }
 
-    /** The image archives. */
+    /** Returns the image parts. */
     public List<BundlePart> images() {
         return parts.stream().filter(part -> part.kind() == BundlePart.Kind.IMAGE).toList();
     }
@@ -64,23 +64,26 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Reads one. Sums and identifiers become parts of commands later, so nothing passes for one that is none. */
+    /**
+     * Parses a manifest. Checksums and image IDs are validated strictly, because they are later embedded in shell
+     * commands.
+     */
     static BundleManifest read(byte[] written) throws IOException {
         try {
             JsonNode document = JSON.readTree(written);
             if (document.path("format").asInt(0) != FORMAT) {
-                throw new IOException("it is of a format that this skep does not know");
+                throw new IOException("this version of skep does not support its format");
             }
             Architecture architecture = Architecture.of(
                             document.path("architecture").asString(""))
-                    .orElseThrow(() -> new IOException("it is for a processor that this skep does not know"));
+                    .orElseThrow(() -> new IOException("this version of skep does not support its CPU architecture"));
             List<BundlePart> parts = new ArrayList<>();
             for (JsonNode part : document.path("parts")) {
                 parts.add(part(part));
             }
             return new BundleManifest(architecture, parts);
         } catch (JacksonException broken) {
-            throw new IOException("its " + PATH + " cannot be read: " + broken.getOriginalMessage(), broken);
+            throw new IOException("its " + PATH + " cannot be parsed: " + broken.getOriginalMessage(), broken);
         }
     }
 
@@ -99,7 +102,7 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
                 Arrays.stream(BundlePart.Kind.values())
                         .filter(each -> each.word().equals(kind))
                         .findFirst()
-                        .orElseThrow(() -> new IOException("it has a part of the unknown kind \"" + kind + "\"")),
+                        .orElseThrow(() -> new IOException("it has a part of unknown kind \"" + kind + "\"")),
                 part.path("name").asString(""),
                 part.path("path").asString(""),
                 part.path("size").asLong(0),
@@ -109,7 +112,7 @@ public record BundleManifest(Architecture architecture, List<BundlePart> parts) 
 
     private static String digest(String text) throws IOException {
         if (!DIGEST.matcher(text).matches()) {
-            throw new IOException("its " + PATH + " has \"" + text + "\" where a SHA-256 belongs");
+            throw new IOException("its " + PATH + " contains the invalid SHA-256 \"" + text + "\"");
         }
         return text;
     }

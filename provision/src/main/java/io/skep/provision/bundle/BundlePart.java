@@ -5,26 +5,26 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One part of a bundle.
+ * One file in a bundle.
  *
- * @param name by which plans call it: {@code docker-28.5.2.tgz}, {@code redis:7}
- * @param path inside the bundle
- * @param size in bytes, once it is read
- * @param sha256 of it, 64 digits
- * @param images what an engine has once the part is loaded; none of an engine's programs
+ * @param name the name shown in plans, such as {@code docker-28.5.2.tgz} or {@code redis:7}
+ * @param path the path inside the bundle
+ * @param size the extracted size in bytes
+ * @param sha256 the checksum, as 64 hex digits
+ * @param images the images that loading this part adds to an engine; empty for an engine part
  */
 public record BundlePart(Kind kind, String name, String path, long size, String sha256, List<Image> images) {
 
-    /** What a part is. */
+    /** The type of a part. */
     public enum Kind {
-        /** An engine's programs as Docker packs them. */
+        /** Docker's static archive of the engine binaries. */
         ARCHIVE,
-        /** An engine's packages for Debian or Ubuntu with all that they need, {@code .deb} files in a tar. */
+        /** A tar of {@code .deb} files: the engine's packages for Debian or Ubuntu and all their dependencies. */
         PACKAGES,
-        /** An image as {@code docker save} writes it. */
+        /** An image archive written by {@code docker save}. */
         IMAGE;
 
-        /** The word for it in manifests and plans. */
+        /** Returns the name used in manifests and plans. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -34,7 +34,7 @@ public record BundlePart(Kind kind, String name, String path, long size, String 
         images = List.copyOf(images);
     }
 
-    /** A size for people. */
+    /** Formats a size in megabytes, rounded up. */
     public static String megabytes(long bytes) {
         return (bytes + 999_999) / 1_000_000 + " MB";
     }

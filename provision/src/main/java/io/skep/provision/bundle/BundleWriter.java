@@ -15,12 +15,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes a bundle, part after part, under another name until it is whole: a bundle that was there before stays until then. The same parts give the same
- * bytes. Used by one thread.
+ * Writes a bundle part by part to a temporary file, so that an existing bundle is kept until the new one is complete.
+ * The output is reproducible: the same parts produce the same bytes.
+ *
+ * <p>Not thread-safe.
  */
 final class BundleWriter implements AutoCloseable {
 
-    /** Any moment will do that is always the same. */
+    /** An arbitrary fixed timestamp that keeps the output reproducible. */
     private static final LocalDateTime ALWAYS = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     private final Path file;
@@ -36,7 +38,7 @@ final class BundleWriter implements AutoCloseable {
         this.zip = new ZipOutputStream(out);
     }
 
-    /** Adds a file. Programs and packages are compressed already, images mostly not. */
+    /** Adds a file. Only images are compressed, because engine archives and packages are compressed already. */
     void add(BundlePart.Kind kind, String name, Path content, List<Image> images) throws IOException {
         String path = "%s/%d-%s".formatted(kind.word(), parts.size() + 1, name.replaceAll("[^\\w.-]", "_"));
         zip.setLevel(kind == BundlePart.Kind.IMAGE ? Deflater.BEST_SPEED : Deflater.NO_COMPRESSION);
@@ -46,7 +48,7 @@ final class BundleWriter implements AutoCloseable {
         parts.add(new BundlePart(kind, name, path, sum.size(), sum.sha256(), images));
     }
 
-    /** Ends it and puts it in its place. */
+    /** Writes the manifest and atomically moves the bundle to its final path. */
     BundleManifest finish(Architecture architecture) throws IOException {
         BundleManifest manifest = new BundleManifest(architecture, parts);
         begin(BundleManifest.PATH);
@@ -62,13 +64,13 @@ final class BundleWriter implements AutoCloseable {
         zip.putNextEntry(entry);
     }
 
-    /** What was not finished is gone. */
+    /** Deletes the temporary file if the bundle was not finished. */
     @Override
     public void close() throws IOException {
         try {
             out.close();
         } finally {
-            // On a full disk closing fails too, and it is then that the room is needed.
+            // Closing also fails on a full disk, which is when the space most needs to be freed.
             Files.deleteIfExists(unfinished);
         }
     }

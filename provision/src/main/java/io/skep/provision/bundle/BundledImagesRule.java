@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Where every engine gets its images from a bundle, what is to run is in it: an image that is not is told before anything waits for it. */
+/**
+ * Warns at plan time about a service whose image is not in any bundle, so that the user does not find out by waiting
+ * for it to start. Applies only if every engine gets its images from a bundle.
+ */
 public final class BundledImagesRule implements OrderRule {
 
     @Override
@@ -30,7 +33,7 @@ public final class BundledImagesRule implements OrderRule {
     static List<Diagnostic> missing(PlanContext planned) {
         Set<Address> engines = planned.wanted("engine");
         if (engines.isEmpty()) {
-            return List.of(); // nor has anybody asked for a bundle
+            return List.of(); // without engines, there is no bundle to check
         }
         Set<String> bundled = new TreeSet<>();
         for (Address engine : engines) {
@@ -41,7 +44,7 @@ public final class BundledImagesRule implements OrderRule {
             if (!read
                     || !loaded.stream()
                             .allMatch(each -> LocalFile.partNamed(each).isPresent())) {
-                return List.of(); // nobody knows which images it has
+                return List.of(); // this engine's images are unknown
             }
             loaded.forEach(each -> LocalFile.partNamed(each).map(ImageTag::of).ifPresent(bundled::add));
         }
@@ -63,9 +66,8 @@ public final class BundledImagesRule implements OrderRule {
         String place = planned.place(address).map(text -> " (" + text + ")").orElse("");
         return Diagnostic.error(
                         "Image not in the bundle",
-                        address + place + " runs " + image
-                                + ", which no bundle of its engines has. It will run only where a registry is reached that has it.")
-                .withHint("Make the bundle anew, with skep bundle, where there is a network.")
+                        address + place + " uses image " + image + ", which is not in any engine's bundle. It will run only on nodes that can pull the image from a registry.")
+                .withHint("Run `skep bundle` on a machine with network access to recreate the bundle.")
                 .asWarning();
     }
 }

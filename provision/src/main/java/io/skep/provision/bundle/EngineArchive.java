@@ -10,35 +10,39 @@ import java.util.zip.ZipException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** An archive of an engine's programs, laid out as Docker's static ones, read only to find out which hosts can run them. */
+/** Detects the CPU architecture of an engine archive that has the layout of Docker's static binary archives. */
 final class EngineArchive {
 
     private EngineArchive() {}
 
-    /** What its {@code docker/dockerd} is made for; IOException says in words what is wrong with the file. */
+    /**
+     * Returns the architecture of the archive's {@code docker/dockerd}.
+     *
+     * @throws IOException with a user-facing message if the file is not a valid engine archive
+     */
     static Architecture architecture(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new IOException("there is no file " + file);
+            throw new IOException(file + " does not exist");
         }
         byte[] program = {};
         try (TarArchiveInputStream tar = new TarArchiveInputStream(
                 new GZIPInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16), 1 << 16))) {
-            // To its end: one that was not fetched whole is to be found out here, where it can be fetched again.
+            // Read the whole archive to detect a truncated download now, while it can still be downloaded again.
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (entry.getName().matches("[^/]+/dockerd")) {
                     program = tar.readNBytes(Architecture.HEAD);
                 }
             }
         } catch (ZipException uncompressed) {
-            throw new IOException(file + " is no archive that gzip has packed", uncompressed);
+            throw new IOException(file + " is not a gzip archive", uncompressed);
         } catch (EOFException cut) {
-            throw new IOException(file + " ends too early: fetch it again", cut);
+            throw new IOException(file + " is truncated; download it again", cut);
         }
         if (program.length == 0) {
-            throw new IOException(file + " is none of Docker's static archives: there is no docker/dockerd in it");
+            throw new IOException(file + " is not a Docker static binary archive: it does not contain docker/dockerd");
         }
         return Architecture.ofProgram(program)
                 .orElseThrow(() ->
-                        new IOException(file + ": its dockerd is no program for Linux on a processor that skep knows"));
+                        new IOException(file + ": dockerd is not a Linux binary for a supported CPU architecture"));
     }
 }

@@ -11,18 +11,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * What is known of a file once it was read to its end; it is never held in memory.
+ * The size and checksum of a file, computed by streaming it without holding it in memory.
  *
- * @param sha256 64 lower-case digits
+ * @param sha256 the checksum, as 64 lowercase hex digits
  */
 public record FileDigest(long size, String sha256) {
 
-    /** Reads a file. */
+    /** Computes the digest of a file. */
     public static FileDigest of(Path file) throws IOException {
         return copied(file, OutputStream.nullOutputStream());
     }
 
-    /** Copies a file on the way. */
+    /** Copies a file to a stream and returns its digest. */
     static FileDigest copied(Path file, OutputStream to) throws IOException {
         try (InputStream content = Files.newInputStream(file);
                 DigestInputStream digest = new DigestInputStream(content, MessageDigest.getInstance("SHA-256"))) {
@@ -30,7 +30,7 @@ public record FileDigest(long size, String sha256) {
             return new FileDigest(
                     size, HexFormat.of().formatHex(digest.getMessageDigest().digest()));
         } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
+            throw new IllegalStateException("every Java runtime must support SHA-256", impossible);
         }
     }
 }

@@ -1,11 +1,14 @@
 package io.skep.provision.bundle;
 
-/** Names of images, as an engine writes them that has loaded them. */
+/** Normalizes image references to the form that an engine reports after loading the image. */
 final class ImageTag {
 
     private ImageTag() {}
 
-    /** {@code redis} is {@code redis:latest}, and so is {@code docker.io/library/redis}. A digest is left out. */
+    /**
+     * Normalizes a reference and drops its digest. Both {@code redis} and {@code docker.io/library/redis} become {@code
+     * redis:latest}.
+     */
     static String of(String written) {
         String name = written.replaceFirst("@.*", "")
                 .replaceFirst("^(index\\.)?docker\\.io/", "")

@@ -8,47 +8,47 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file of this machine that hosts may need, open: one that stands alone, or a part of a bundle, which specs write as {@code
- * site.skepbundle!/redis:7}. Used by one thread.
+ * An open local file that hosts may need. It is either a standalone file or a part of a bundle, which a spec references
+ * as {@code site.skepbundle!/redis:7}. Not thread-safe.
  *
- * @param path where it can be read until it is closed
- * @param shown for people
+ * @param path the path to read from, valid until this file is closed
+ * @param shown the name to use in messages
  */
 public record LocalFile(Path path, String shown, Optional<Inside> inside) implements AutoCloseable {
 
     private static final String BETWEEN = "!/";
 
-    /** The bundle and the part of it. */
+    /** A bundle and one of its parts. */
     public record Inside(Bundle bundle, BundlePart part) {}
 
-    /** How a spec names a part of a bundle. */
+    /** Returns the reference by which a spec identifies a part of a bundle. */
     public static String named(String bundle, String part) {
         return bundle + BETWEEN + part;
     }
 
-    /** The part that is so named; empty for a file that stands alone. */
+    /** Returns the name of the referenced bundle part, or empty for a standalone file. */
     public static Optional<String> partNamed(String written) {
         int between = written.indexOf(BETWEEN);
         return between < 0 ? Optional.empty() : Optional.of(written.substring(between + BETWEEN.length()));
     }
 
-    /** Whether the file is there, or the bundle that it is in. */
+    /** Returns whether the referenced file, or the bundle that contains it, exists. */
     public static boolean exists(Path folder, String written) {
         return Files.isRegularFile(folder.resolve(container(written)));
     }
 
     /**
-     * Opens one.
+     * Opens the referenced file.
      *
-     * @param folder where relative paths begin
-     * @throws IOException that says in words what is wrong with it
+     * @param folder the base directory for relative paths
+     * @throws IOException with a user-facing message if the file cannot be opened
      */
     public static LocalFile open(Path folder, String written) throws IOException {
         Path file = folder.resolve(container(written));
         Optional<String> name = partNamed(written);
         if (name.isEmpty()) {
             if (!Files.exists(file)) {
-                throw new NoSuchFileException("there is no such file");
+                throw new NoSuchFileException("the file does not exist");
             }
             return new LocalFile(file, file.toString(), Optional.empty());
         }
@@ -58,7 +58,7 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
                 .findFirst();
         if (part.isEmpty()) {
             bundle.close();
-            throw new IOException("it is not in the bundle " + file + " any more");
+            throw new IOException("it is no longer in bundle " + file);
         }
         return new LocalFile(
                 bundle.path(part.get()), name.get() + " in " + file, Optional.of(new Inside(bundle, part.get())));
@@ -69,17 +69,20 @@ public record LocalFile(Path path, String shown, Optional<Inside> inside) implem
         return between < 0 ? written : written.substring(0, between);
     }
 
-    /** Its name alone. */
+    /** Returns the file name or part name, without a directory. */
     public String name() {
         return inside.map(found -> found.part().name()).orElseGet(() -> String.valueOf(path.getFileName()));
     }
 
-    /** What images an engine has once it is loaded. A bundle's list says it, so that nothing large is read. */
+    /**
+     * Returns the images that loading this file adds to an engine. For a bundle part they come from the manifest, which
+     * avoids reading a large archive.
+     */
     public ImageArchive images() throws IOException {
         return inside.isPresent() ? new ImageArchive(inside.get().part().images()) : ImageArchive.of(path);
     }
 
-    /** Fails where it is in a bundle that is damaged anywhere: nothing of such a one is used. */
+    /** Verifies the enclosing bundle, if there is one. No part of a bundle is used if any part is corrupt. */
     public void check() throws IOException {
         if (inside.isPresent()) {
             inside.get().bundle().check();

@@ -5,18 +5,18 @@ import io.skep.plans.remote.CommandResult;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The images that this machine's {@code docker} command has or can pull. */
+/** Exports images with the local {@code docker} CLI, pulling them first if necessary. */
 record LocalImages(LocalPrograms programs) {
 
-    /** What the engine behind the command runs on. */
+    /** Returns the architecture of the engine that the {@code docker} CLI is connected to. */
     Architecture architecture() throws InterruptedException {
         String word = programs.printed(List.of("docker", "version", "--format", "{{.Server.Arch}}"));
         return Architecture.of(word)
                 .orElseThrow(() -> new UserError(
-                        "The engine that docker speaks with is for " + word + ", which skep does not know."));
+                        "The docker CLI is connected to an engine with the unsupported architecture " + word + "."));
     }
 
-    /** Writes an image as {@code docker load} reads it; it is pulled where the engine does not have it. */
+    /** Saves an image in the format that {@code docker load} reads. Pulls the image if the engine does not have it. */
     void save(String image, Architecture architecture, Path file) throws InterruptedException {
         String platform = "linux/" + architecture.word();
         List<String> inspection = List.of("docker", "image", "inspect", "--format", "{{.Os}}/{{.Architecture}}", image);
@@ -27,8 +27,7 @@ record LocalImages(LocalPrograms programs) {
         }
         String found = there.ok() ? there.out().strip() : programs.printed(inspection);
         if (!found.equals(platform)) {
-            throw new UserError("The image " + image + " that docker has is for " + found + ", and the bundle is for "
-                    + platform + ". Get that one first: docker pull --platform " + platform + " " + image);
+            throw new UserError("The local image " + image + " is for " + found + ", but the bundle is for " + platform + ". Pull the right image first: docker pull --platform " + platform + " " + image);
         }
         programs.told().accept("saving " + image);
         programs.printed(List.of("docker", "save", "--output", file.toString(), image));

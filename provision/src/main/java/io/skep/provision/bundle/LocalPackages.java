@@ -4,12 +4,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The distribution's engine as this machine's apt has it, for hosts of the same system. Nothing is installed here, and nobody needs to be root. */
+/**
+ * Downloads the distribution's engine packages with the local apt, for hosts that run the same operating system. It
+ * installs nothing and does not require root.
+ */
 record LocalPackages(LocalPrograms programs) {
 
     private static final String PROGRAM = "docker-cli";
 
-    /** Fetches its packages and all that they need, whatever is installed here: a host may lack any of it. */
+    /**
+     * Downloads the engine packages and all their dependencies. Packages that are installed locally are included,
+     * because a host may be missing any of them.
+     */
     void fetch(Path folder) throws InterruptedException {
         List<String> words = new ArrayList<>(List.of(
                 "apt-get",
@@ -32,11 +38,11 @@ record LocalPackages(LocalPrograms programs) {
                 "docker.io",
                 "iptables",
                 "ca-certificates"));
-        // Since Debian 13 the program for people is a package of its own.
+        // Since Debian 13, the CLI is a separate package.
         if (!programs.printed(List.of("apt-cache", "madison", PROGRAM)).isEmpty()) {
             words.add(PROGRAM);
         }
-        programs.told().accept("fetching the packages of docker.io");
+        programs.told().accept("downloading docker.io and its dependencies");
         programs.printed(words);
     }
 }

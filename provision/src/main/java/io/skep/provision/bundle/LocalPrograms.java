@@ -9,46 +9,52 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The programs of this machine by which parts of a bundle are fetched.
+ * Runs the local programs that download the parts of a bundle.
  *
- * @param program runs one
- * @param told what goes on, for people
+ * @param program runs a command
+ * @param told receives progress messages
  */
 public record LocalPrograms(Program program, Consumer<String> told) {
 
-    /** Large images take their time. */
+    /** The timeout is long because large images are slow to pull and save. */
     private static final Duration LIMIT = Duration.ofHours(2);
 
-    /** Runs a program to its end. */
+    /** Runs a command to completion. */
     @FunctionalInterface
     public interface Program {
-        /** What it printed; IOException where it cannot be started. */
+        /**
+         * Returns the command's result.
+         *
+         * @throws IOException if the command cannot be started
+         */
         CommandResult run(List<String> words) throws IOException, InterruptedException;
     }
 
-    /** The real ones. */
+    /** Returns an instance that starts real processes. */
     public static LocalPrograms real(Consumer<String> told) {
         return new LocalPrograms(words -> LocalProcess.quiet(words, LIMIT).run(), told);
     }
 
-    /** What a program printed, without the last line's end; an error for people where it fails. */
+    /**
+     * Runs a command and returns its trimmed standard output.
+     *
+     * @throws UserError if the command fails
+     */
     String printed(List<String> words) throws InterruptedException {
         CommandResult output = output(words);
         if (!output.ok()) {
-            throw new UserError("\"" + String.join(" ", words) + "\" ended with status " + output.exit() + ": "
-                    + output.err().strip());
+            throw new UserError("\"" + String.join(" ", words) + "\" exited with status " + output.exit() + ": " + output.err().strip());
         }
         return output.out().strip();
     }
 
-    /** What became of a program, which may fail. */
+    /** Runs a command and returns its result, even if the exit status is not zero. */
     CommandResult output(List<String> words) throws InterruptedException {
         try {
             return program.run(words);
         } catch (IOException missing) {
             throw new UserError(
-                    "A bundle needs the program " + words.getFirst() + ", which cannot be started here: "
-                            + missing.getMessage(),
+                    "Creating a bundle requires " + words.getFirst() + ", which could not be started: " + missing.getMessage(),
                     missing);
         }
     }

@@ -13,24 +13,31 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * A folder of Debian's packages, as {@code apt-get --download-only} leaves them.
+ * A directory of Debian packages, such as {@code apt-get --download-only} produces.
  *
- * @param files all that end in {@code .deb}, by name
- * @param engine the name and version of the engine among them
+ * @param files all {@code .deb} files, sorted by name
+ * @param engine the name and version of the engine package
  */
 record PackageDirectory(List<Path> files, String engine, Architecture architecture) {
 
-    /** File names of packages: deb(5), "name_version_architecture"; a colon is written as %3a. */
+    /**
+     * Matches the file name of an engine package. The format is "name_version_architecture" (see deb(5)), with a colon
+     * encoded as %3a.
+     */
     private static final Pattern ENGINE = Pattern.compile("((?:docker\\.io|docker-ce)_[^_]+)_([^_]+)\\.deb");
 
     PackageDirectory {
         files = List.copyOf(files);
     }
 
-    /** Looks what is in a folder; IOException where there is no engine in it, or nobody could say which of several hosts would get. */
+    /**
+     * Scans a directory of packages.
+     *
+     * @throws IOException unless the directory contains exactly one engine package
+     */
     static PackageDirectory of(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
-            throw new IOException("there is no folder " + folder);
+            throw new IOException("directory " + folder + " does not exist");
         }
         List<Path> files;
         try (Stream<Path> all = Files.list(folder)) {
@@ -43,23 +50,21 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
                 .filter(Matcher::matches)
                 .toList();
         if (engines.isEmpty()) {
-            throw new IOException(folder + " has no package docker.io_..._....deb or docker-ce_..._....deb in it");
+            throw new IOException(folder + " contains no docker.io_*.deb or docker-ce_*.deb package");
         } else if (engines.size() > 1) {
-            throw new IOException(folder + " has more than one engine in it, "
-                    + engines.stream().map(each -> each.group()).collect(Collectors.joining(" and "))
-                    + "; leave the one that hosts are to get");
+            throw new IOException(folder + " contains more than one engine package: " + engines.stream().map(each -> each.group()).collect(Collectors.joining(" and ")) + "; keep only the one to install");
         }
         Matcher engine = engines.getFirst();
         return new PackageDirectory(
                 files,
                 engine.group(1).replace("%3a", ":").replace('_', ' '),
-                architecture(engine.group(2))
+                parseArchitecture(engine.group(2))
                         .orElseThrow(
-                                () -> new IOException(engine.group() + " is for a processor that skep does not know")));
+                                () -> new IOException(engine.group() + " is for an unsupported CPU architecture")));
     }
 
-    /** Debian has words of its own for some. */
-    private static Optional<Architecture> architecture(String word) {
+    /** Parses a Debian architecture name. Some of them differ from Docker's names. */
+    private static Optional<Architecture> parseArchitecture(String word) {
         return Architecture.of(
                 switch (word) {
                     case "armhf", "armel" -> "arm";
@@ -68,7 +73,7 @@ record PackageDirectory(List<Path> files, String engine, Architecture architectu
                 });
     }
 
-    /** Writes them as one tar, the same bytes for the same packages. */
+    /** Writes the packages to a tar file. The same packages always produce the same bytes. */
     void pack(Path file) throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(file))) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);

@@ -12,14 +12,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The images that a topology runs. Pure.
+ * The images that a topology runs. Computed without side effects.
  *
- * @param names as engines write them
- * @param unknown what has an image that nobody can tell before apply
+ * @param names the normalized image names
+ * @param unknown the resources whose image is not known until apply
  */
 public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
 
-    /** The kinds of resources that run an image. */
+    /** The resource kinds that run an image. */
     static final Set<String> KINDS = Set.of("service", "legacy_swarm");
 
     static final String IMAGE = "image";
@@ -29,7 +29,11 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
         unknown = List.copyOf(unknown);
     }
 
-    /** Those of all services, stacks included; fails where one is named in a way that no loaded image answers to. */
+    /**
+     * Collects the images of all services, including those in stacks.
+     *
+     * @throws UserError if an image is referenced by digest, which cannot match a loaded image
+     */
     public static RequiredImages of(SortedMap<Address, Resource> resources) {
         TreeSet<String> names = new TreeSet<>();
         List<Address> unknown = new ArrayList<>();
@@ -44,7 +48,7 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
         return new RequiredImages(names, unknown);
     }
 
-    /** These and those that the option {@code -image} names. */
+    /** Returns a copy that also includes the images given with {@code -image}. */
     public RequiredImages and(List<String> more) {
         TreeSet<String> all = new TreeSet<>(names);
         more.forEach(image -> all.add(tag("-image", image)));
@@ -54,7 +58,7 @@ public record RequiredImages(SortedSet<String> names, List<Address> unknown) {
     private static String tag(String who, String image) {
         if (image.contains("@")) {
             throw new UserError(
-                    "%s names its image by a digest, %s, which an engine does not know of an image that it has loaded. Write the tag alone."
+                    "%s references image %s by digest. An engine does not know the digest of an image loaded from a bundle. Use only the tag."
                             .formatted(who, image));
         }
         return ImageTag.of(image);

@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A folder for what is fetched before it is packed, gone when it is closed. It always has the same name, so that the next run removes what a killed one
- * left. Used by one thread.
+ * A temporary directory for parts that are downloaded before they are added to a bundle. Closing it deletes it. Its
+ * name is fixed so that the next run cleans up after a killed one. Not thread-safe.
  */
 record StagingDirectory(Path path) implements AutoCloseable {
 
-    /** Makes it, empty. */
+    /** Creates an empty directory, deleting any existing one first. */
     static StagingDirectory anew(Path path) throws IOException {
         LocalDirectory.remove(path);
         return new StagingDirectory(Files.createDirectory(path));

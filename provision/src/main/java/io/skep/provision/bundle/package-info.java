@@ -1,4 +1,7 @@
-/** Bundles: all that hosts without a network need, in one file. Made on a machine that has one, read where hosts are provisioned. */
+/**
+ * Creates and reads bundles. A bundle is a single file with everything that air-gapped hosts need. It is created on a
+ * machine with network access and read on the machine that provisions the hosts.
+ */
 @NullMarked
 package io.skep.provision.bundle;
 

@@ -14,13 +14,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which hosts a plan is about to install engines on or to take into the swarm. Only those that are there already: a host that is made in the same plan
- * cannot be looked over before it. Those that did not answer a moment ago are not asked again; their steps say so.
+ * The hosts on which a plan will install an engine, or which it will join to the swarm. Hosts that the same plan
+ * creates are excluded, because they cannot be checked in advance. Hosts that were unreachable during the refresh are
+ * excluded too; their steps report the failure.
  *
- * @param installing get an engine, or another version of theirs
- * @param fresh those of them that have no engine at all, so that packages are fetched
- * @param joining become nodes
- * @param members are nodes and stay nodes
+ * @param installing the hosts that get an engine or a different engine version
+ * @param fresh the installing hosts that have no engine yet and must download packages
+ * @param joining the hosts that become swarm nodes
+ * @param members the hosts that are swarm nodes and remain so
  */
 record AffectedHosts(
         SortedSet<Address> installing,
@@ -67,14 +68,17 @@ record AffectedHosts(
         return upgraded || ((engine instanceof Change.Create || engine instanceof Change.Replace) && absent);
     }
 
-    /** All that something may be said of. */
+    /** Returns the hosts that the preflight checks report on. */
     SortedSet<Address> subjects() {
         TreeSet<Address> subjects = new TreeSet<>(installing);
         subjects.addAll(joining);
         return subjects;
     }
 
-    /** Those to be looked at for the sake of a host that joins: the swarm it comes into, or of a large one its managers and some more. */
+    /**
+     * Returns the existing swarm members to inspect for comparison with the joining hosts. For a large swarm the result
+     * is a subset, with managers first.
+     */
     SortedSet<Address> company(HostRequirements demands) {
         return members.stream()
                 .sorted(Comparator.comparing(host -> !demands.manager(host)))

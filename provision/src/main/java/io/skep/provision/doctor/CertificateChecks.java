@@ -10,17 +10,17 @@ import io.skep.provision.engine.EngineType;
 import io.skep.provision.tls.ServerCertificate;
 import java.util.Optional;
 
-/** What is to be said of the certificate with which an engine lets clients in. */
+/** Checks the TLS server certificate of an engine. */
 public final class CertificateChecks {
 
     private CertificateChecks() {}
 
     /**
-     * Looks at the engine, changing nothing.
+     * Reads the engine's certificate status without changing anything.
      *
-     * @param engine as it is wanted
-     * @param host for people
-     * @return empty where it is in order, where none is there yet, and where none is wanted
+     * @param engine the engine's desired configuration
+     * @param host the host's display name
+     * @return a finding, or empty if the certificate is valid, the engine does not exist yet or TLS is not configured
      */
     public static Optional<Finding> of(ReadContext window, Resource engine, String host) throws InterruptedException {
         if (!(engine.spec().get("tls") instanceof Entries)) {
@@ -40,10 +40,7 @@ public final class CertificateChecks {
                 !soon,
                 "certificate",
                 host,
-                "the certificate of its engine "
-                        + (soon || standing.startsWith("expired") || standing.startsWith("trusts")
-                                ? standing
-                                : "is " + standing),
-                "Run skep plan and skep apply, which mend it");
+                "the engine's certificate " + (soon || standing.startsWith("expired") || standing.startsWith("trusts") ? standing : "is " + standing),
+                "Run `skep plan` and `skep apply` to fix it");
     }
 }

@@ -27,19 +27,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * One host as it was looked over for a plan.
+ * The data collected from one host for a plan's preflight checks.
  *
- * @param name as people call it
- * @param unfit why no engine can be fetched there; empty where one can, or where none is to be
+ * @param name the host's display name
+ * @param unfit the reasons why an engine cannot be installed; empty if it can be, or if none will be installed
  */
 record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight, List<Finding> unfit) {
 
     private static final int SECONDS = 60;
 
     /**
-     * Looks at several hosts at once. Those that do not answer, or not in time, are left out: the steps on them wait for them and say so.
+     * Inspects hosts concurrently. Hosts that are unreachable or time out are omitted, because the steps on those hosts
+     * wait for them and report the failure.
      *
-     * @param fresh those that get an engine for the first time
+     * @param fresh the hosts that get an engine for the first time
      */
     static SortedMap<Address, CheckedHost> all(
             ReadContext window, SortedSet<Address> hosts, SortedSet<Address> fresh, HostRequirements demands, Supplier<Instant> now)
@@ -68,7 +69,7 @@ record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight
             return;
         } catch (ExecutionException failed) {
             if (!(failed.getCause() instanceof RemoteException)) {
-                throw new IllegalStateException("the look over " + host + " failed", failed.getCause());
+                throw new IllegalStateException("failed to inspect " + host, failed.getCause());
             }
         }
     }
@@ -79,10 +80,10 @@ record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight
         ReadOnlyConnection looking = window.look(host);
         HostInspection sight = HostInspector.at(looking, demands.dataRoot(host), now);
         Entries engine = demands.spec(host.as("engine")).orElse(Entries.NONE);
-        return new CheckedHost(name, looking, sight, fresh ? unfit(name, looking, engine) : List.of());
+        return new CheckedHost(name, looking, sight, fresh ? findInstallProblems(name, looking, engine) : List.of());
     }
 
-    private static List<Finding> unfit(String name, ReadOnlyConnection host, Entries engine)
+    private static List<Finding> findInstallProblems(String name, ReadOnlyConnection host, Entries engine)
             throws RemoteException, InterruptedException {
         HostFacts facts = HostFacts.of(host);
         Optional<EngineInstaller> installer = EngineSources.find(facts, engine);
@@ -92,7 +93,7 @@ record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight
                     "system",
                     name,
                     EngineSources.unfit(facts, engine),
-                    "Install Docker Engine there by hand; skep then configures it"));
+                    "Install Docker Engine on the host manually, and skep will configure it"));
         }
         CommandResult lost = host.look(installer.get().lost());
         return lost.ok() && !lost.out().isBlank()
@@ -100,9 +101,8 @@ record CheckedHost(String name, ReadOnlyConnection looking, HostInspection sight
                         true,
                         "dns",
                         name,
-                        "it finds none of the servers that packages come from: "
-                                + String.join(", ", lost.out().strip().split("\\s+", -1)),
-                        "Mend /etc/resolv.conf, or name a proxy in /etc/apt/apt.conf.d"))
+                        "cannot resolve any package server: " + String.join(", ", lost.out().strip().split("\\s+", -1)),
+                        "Fix /etc/resolv.conf, or configure a proxy in /etc/apt/apt.conf.d"))
                 : List.of();
     }
 }

@@ -7,12 +7,18 @@ import io.skep.plans.remote.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Checks that what a running engine set up for container traffic is still there. Reloading a firewall removes it, and the engine does not notice. */
+/**
+ * Checks that the bridges, IP forwarding and firewall rules that a running engine set up for container traffic are
+ * still in place. Reloading a firewall can remove them without the engine noticing.
+ */
 public final class ContainerNetworking {
     private static final String REMEDY =
             "Restart the engine (skep restart HOST, or systemctl restart docker on the host), and keep firewall reloads from flushing Docker's rules";
 
-    /** A rootless engine keeps all this in a namespace of its own. The engine may use either iptables backend, or nftables. */
+    /**
+     * The check script. It skips a rootless engine, which has its own network namespace. It supports both iptables
+     * backends and nftables.
+     */
     public static final Command COMMAND = Command.reading("sh", "-c", """
         [ ! -e /etc/docker/skep-rootless ] || exit 0
         [ ! -d /run/systemd/system ] || systemctl is-active --quiet docker || exit 0
@@ -37,7 +43,7 @@ public final class ContainerNetworking {
 
     private ContainerNetworking() {}
 
-    /** An error if container traffic is broken on the host; empty if it is not, or if no engine runs there. */
+    /** Returns an error if container networking is broken on the host, or empty if it works or no engine is running. */
     public static Optional<Finding> check(String name, ReadOnlyConnection host) throws RemoteException, InterruptedException {
         CommandResult output = host.look(COMMAND);
         if (!output.ok()) {

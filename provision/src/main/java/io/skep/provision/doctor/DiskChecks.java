@@ -4,25 +4,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What is to be said of the place where an engine keeps its files. Pure. */
+/** Checks the file system that holds an engine's data root. Has no side effects. */
 final class DiskChecks {
 
-    /** The check of a file system that the storage driver overlay2 does not work on; others may. */
+    /**
+     * The name of the check for a file system that the overlay2 storage driver does not support. Other drivers may
+     * support it.
+     */
     static final String STORAGE = "storage";
 
-    /** A manager writes 64 MB of its log ahead, and images must fit too. */
+    /** A manager preallocates 64 MB for its write-ahead log, and images need space too. */
     private static final long LEAST_KILOBYTES = 300L * 1024;
 
     private static final long FEW_KILOBYTES = 2L * 1024 * 1024;
 
-    /** An image of a whole system has some ten thousand files. */
+    /** An image of a full operating system contains tens of thousands of files. */
     private static final long FEW_INODES = 100_000;
 
     private static final Set<String> REMOTE = Set.of("nfs", "nfs4", "cifs", "smb3");
 
     private DiskChecks() {}
 
-    /** What no engine can work with. */
+    /** Returns the problems that prevent an engine from working. */
     static List<Finding> grave(String host, HostInspection sight) {
         List<Finding> found = new ArrayList<>();
         if (sight.freeKilobytes() >= 0 && sight.freeKilobytes() < LEAST_KILOBYTES) {
@@ -30,19 +33,19 @@ final class DiskChecks {
                     true,
                     "disk",
                     host,
-                    "only " + sight.freeKilobytes() / 1024 + " MB are free where the engine keeps its files",
-                    "Free some (docker system prune shows what may go), or move data_root"));
+                    "only " + sight.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
+                    "Free up space (for example with `docker system prune`), or move data_root"));
         }
         String type = sight.disk().type();
         if (REMOTE.contains(type)) {
-            found.add(unfit(host, type, "Write a data_root that is on a disk of the host's own"));
+            found.add(unfit(host, type, "Set data_root to a directory on a local disk"));
         } else if (type.equals("xfs ftype=0")) {
-            found.add(unfit(host, type, "Make it anew with mkfs.xfs -n ftype=1, or write a data_root elsewhere"));
+            found.add(unfit(host, type, "Reformat it with `mkfs.xfs -n ftype=1`, or set data_root to another file system"));
         }
         return found;
     }
 
-    /** What it will soon be in want of. */
+    /** Returns warnings about disk space or inodes that are running low. */
     static List<Finding> lesser(String host, HostInspection sight) {
         List<Finding> found = new ArrayList<>();
         if (sight.freeKilobytes() >= LEAST_KILOBYTES && sight.freeKilobytes() < FEW_KILOBYTES) {
@@ -50,8 +53,8 @@ final class DiskChecks {
                     false,
                     "disk",
                     host,
-                    sight.freeKilobytes() / 1024 + " MB are free where the engine keeps its files",
-                    "Images and logs soon fill that; free some, or move data_root"));
+                    sight.freeKilobytes() / 1024 + " MB of disk space is free in the engine's data root",
+                    "Images and logs will soon fill the disk. Free up space, or move data_root"));
         }
         EngineDisk disk = sight.disk();
         if (disk.inodes() > 0 && disk.freeInodes() >= 0 && disk.freeInodes() < FEW_INODES) {
@@ -59,14 +62,14 @@ final class DiskChecks {
                     false,
                     "disk",
                     host,
-                    "only " + disk.freeInodes() + " inodes are free where the engine keeps its files",
-                    "Each file of an image takes one; a file system such as XFS makes them as needed"));
+                    "only " + disk.freeInodes() + " inodes are free in the engine's data root",
+                    "Every file in an image uses an inode. Use a file system that allocates inodes dynamically, such as XFS"));
         }
         return found;
     }
 
     private static Finding unfit(String host, String type, String remedy) {
-        String what = "the engine's files would be on " + type + ", where overlay2 does not work";
+        String what = "the engine's data root would be on " + type + ", which overlay2 does not support";
         return new Finding(true, STORAGE, host, what, remedy);
     }
 }

@@ -1,15 +1,15 @@
 package io.skep.provision.doctor;
 
 /**
- * The file system that an engine has its files on, or is to have them on.
+ * The file system that holds, or will hold, an engine's data root.
  *
- * @param type as the kernel calls it, {@code ext4 xfs nfs4}, or {@code xfs ftype=0}; empty where it is not known, and where an engine runs on it
- *     already
- * @param freeInodes negative where it is not known
- * @param inodes all it has, used or not; 0 where it makes them as needed
+ * @param type the kernel's name for the type, such as {@code ext4}, {@code xfs} or {@code nfs4}, or {@code xfs
+ *     ftype=0}; empty if it is unknown or an engine already runs on it
+ * @param freeInodes the number of free inodes; negative if unknown
+ * @param inodes the total number of inodes; 0 if the file system allocates them dynamically
  */
 public record EngineDisk(String type, long freeInodes, long inodes) {
 
-    /** One of which nothing was told. */
+    /** A file system about which the host reported nothing. */
     static final EngineDisk UNKNOWN = new EngineDisk("", -1, 0);
 }

@@ -3,22 +3,23 @@ package io.skep.provision.doctor;
 import io.skep.provision.engine.step.EngineProblem;
 
 /**
- * Something that a person should know of a host.
+ * An error or warning from a host check.
  *
- * @param fatal whether a swarm cannot work so; else it is a warning
- * @param check one word: {@code disk storage clock pools engine swarm mtu dns kernel port reach system networking node service hostname}
- * @param host whose finding it is, as people call it; empty where it is nobody's alone
- * @param what what is wrong
- * @param remedy what to do
+ * @param fatal true if the problem prevents a swarm from working, false for a warning
+ * @param check the name of the check, one of {@code disk storage clock pools engine swarm mtu dns kernel port reach
+ *     system networking node service hostname}
+ * @param host the display name of the affected host; empty if the finding is not about a single host
+ * @param what a description of the problem
+ * @param remedy how to fix the problem
  */
 public record Finding(boolean fatal, String check, String host, String what, String remedy) {
 
-    /** A problem with an engine's version or settings. */
+    /** Converts a problem with an engine's version or settings to a finding. */
     public static Finding of(EngineProblem problem) {
         return new Finding(problem.fatal(), "engine", problem.host(), problem.what(), problem.remedy());
     }
 
-    /** The same as a warning. */
+    /** Returns this finding downgraded to a warning. */
     Finding lesser() {
         return new Finding(false, check, host, what, remedy);
     }

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What one look at a host told; what it did not tell is empty or negative.
+ * The data that {@link HostInspector} collected from a host. Values that the host did not report are empty or negative.
  *
- * @param skew how far its clock is ahead of this machine's; only what is longer than the look itself counts
- * @param freeKilobytes where the engine keeps its files
- * @param engine the version of the running engine; empty where none runs
- * @param swarm the engine's own place in a swarm: {@code inactive pending active error locked}
- * @param trouble the engine's own words where something is wrong with it
- * @param node what it tells the other nodes to reach it by; empty where it is none
- * @param mtu of the interface with the default route
- * @param missing modules of the kernel that swarms need and it does not have
- * @param resolves whether it finds the address of the usual registry
- * @param routes networks it reaches, {@code 10.0.0.0/24}
- * @param addresses of its own, without prefix lengths
- * @param disk where the engine keeps its files, or is to keep them
+ * @param skew how far the host's clock is ahead of the local clock, beyond what the command's round trip can explain
+ * @param freeKilobytes the free space in the engine's data root
+ * @param engine the version of the running engine; empty if none is running
+ * @param swarm the engine's local swarm state, one of {@code inactive pending active error locked}
+ * @param trouble the swarm error that the engine reports, if any
+ * @param node the address that the node advertises; empty if the host is not a swarm node
+ * @param mtu the MTU of the interface with the default route
+ * @param missing the kernel modules that a swarm needs and the host does not have
+ * @param resolves whether the host can resolve the default registry's name
+ * @param routes the networks that the host has routes to, such as {@code 10.0.0.0/24}
+ * @param addresses the host's own addresses, without prefix lengths
+ * @param disk the file system that holds, or will hold, the data root
  */
 public record HostInspection(
         Duration skew,
@@ -37,7 +37,7 @@ public record HostInspection(
         List<String> addresses,
         EngineDisk disk) {
 
-    /** One that tells nothing of its file systems. */
+    /** Creates an inspection without file system details. */
     public HostInspection(
             Duration skew,
             long freeKilobytes,
@@ -67,7 +67,7 @@ public record HostInspection(
                 EngineDisk.UNKNOWN);
     }
 
-    /** Reads what {@link HostInspector#COMMAND} printed. */
+    /** Parses the output of {@link HostInspector#COMMAND}. */
     static HostInspection parse(String printed, Duration skew) {
         TreeMap<String, List<String>> lines = new TreeMap<>();
         printed.lines().forEach(line -> {

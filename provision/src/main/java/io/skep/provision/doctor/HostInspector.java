@@ -13,14 +13,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One look at a host. Needs nothing there but a shell, coreutils and iproute2; what is missing is not told. An engine that is not running is not
- * asked: that would start it, through its socket.
+ * Collects diagnostic data from a host with one read-only command. The host needs only a shell, coreutils and iproute2;
+ * data from missing tools is omitted. A stopped engine is not queried, because socket activation would start it.
  */
 public final class HostInspector {
 
     private static final Pattern CLOCK = Pattern.compile("(?m)^clock (\\d{10,16})$");
 
-    /** The engine's words stand last: they may be of several lines. */
+    /** The swarm error comes last because it can span several lines. */
     private static final String INFO = """
             root {{.DockerRootDir}}
             engine {{.ServerVersion}}
@@ -63,24 +63,31 @@ public final class HostInspector {
 
     private static final Duration LIMIT = Duration.ofSeconds(40);
 
-    /** The look as it is sent; a folder may follow it. */
+    /** The inspection command. A data root may be appended as an argument. */
     static final Command COMMAND = Command.reading("sh", "-c", SCRIPT).within(LIMIT);
 
     private HostInspector() {}
 
-    /** The look at a host whose engine is to keep its files in a folder, which need not be there yet; empty where nobody says in which. */
+    /**
+     * Returns the inspection command for a data root, which does not have to exist yet. An empty string means that no
+     * data root is configured.
+     */
     static Command command(String root) {
         return root.isEmpty()
                 ? COMMAND
                 : Command.reading("sh", "-c", SCRIPT, "sh", root).within(LIMIT);
     }
 
-    /** Looks; {@code now} is this machine's clock. Its disk is looked at where the engine keeps its files or, by its settings, would. */
+    /**
+     * Inspects a host, measuring the disk at the data root that the engine uses or is configured to use.
+     *
+     * @param now the local clock
+     */
     public static HostInspection at(ReadOnlyConnection host, Supplier<Instant> now) throws RemoteException, InterruptedException {
         return at(host, "", now);
     }
 
-    /** The same, where it is known in which folder the engine is to keep its files: see {@link HostRequirements#dataRoot}. */
+    /** Inspects a host, measuring the disk at the given data root. See {@link HostRequirements#dataRoot}. */
     public static HostInspection at(ReadOnlyConnection host, String root, Supplier<Instant> now)
             throws RemoteException, InterruptedException {
         Instant before = now.get();
@@ -89,7 +96,10 @@ public final class HostInspector {
         return HostInspection.parse(output.out(), skew(output.out(), before, after));
     }
 
-    /** Its clock was read somewhere between the two moments: within them there is no skew. */
+    /**
+     * Returns the host's clock skew. The host read its clock between {@code before} and {@code after}, so any time in
+     * that interval counts as zero skew.
+     */
     private static Duration skew(String printed, Instant before, Instant after) {
         Matcher clock = CLOCK.matcher(printed);
         Optional<Instant> there =

@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a topology demands of its hosts. Pure.
+ * Derives what a topology requires of its hosts. Has no side effects.
  *
- * @param resources that it asks for
+ * @param resources the topology's desired resources
  */
 public record HostRequirements(SortedMap<Address, Resource> resources) {
 
     private static final int DATA_PATH = 4789;
     private static final int MANAGERS = 2377;
 
-    /** The ports its nodes need of each other. */
+    /** Returns the ports that must be open between nodes. */
     public List<SwarmPort> ports() {
         int data = swarm().flatMap(spec -> Values.longOf(spec, "data_path_port"))
                 .orElse((long) DATA_PATH)
@@ -31,7 +31,10 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
                 new SwarmPort("udp", data, false));
     }
 
-    /** The same without those that some node has elsewhere than at its address for the others: nothing is certain of them. */
+    /**
+     * Returns the ports that can be probed reliably. A port is omitted if some node serves it on an address other than
+     * its advertised one.
+     */
     List<SwarmPort> certainPorts() {
         boolean listens = anyNodeSays("listen_addr");
         boolean carries = anyNodeSays("data_path_addr");
@@ -50,7 +53,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
                         && Values.textOf(each.spec(), key).isPresent());
     }
 
-    /** What may be said of hosts, given its pools and subnets. */
+    /** Returns the host checks for the topology's address pools and overlay subnets. */
     public HostChecks rules() {
         List<String> pools =
                 swarm().map(spec -> Values.textsOf(spec, "default_addr_pool")).orElse(List.of());
@@ -66,7 +69,7 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
         return HostChecks.of(pools, subnets);
     }
 
-    /** Whether a host is or will be a manager; one that is to be no node counts as one. */
+    /** Returns whether a host is, or will be, a manager. A host that will not be a node counts as a manager. */
     public boolean manager(Address host) {
         return spec(host.as("node"))
                 .flatMap(each -> Values.textOf(each, "role"))
@@ -74,14 +77,14 @@ public record HostRequirements(SortedMap<Address, Resource> resources) {
                 .isEmpty();
     }
 
-    /** The folder in which a host's engine is to keep its files; empty where nothing is written of it. */
+    /** Returns the configured data root of a host's engine, or an empty string if it is not set. */
     public String dataRoot(Address host) {
         return spec(host.as("engine"))
                 .flatMap(engine -> Values.textOf(engine, "data_root"))
                 .orElse("");
     }
 
-    /** What is asked of a resource; empty where it is not asked for. */
+    /** Returns the desired configuration of a resource, or empty if the topology does not declare it. */
     Optional<Entries> spec(Address address) {
         return Optional.ofNullable(resources.get(address)).map(Resource::spec);
     }

@@ -16,16 +16,20 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The ports between hosts that are to be in one swarm, tried because some of them join. A host is left out where it is not certain at which
- * address the others will reach it: where it has none of its own that is known, but an interface to choose one by, or one that is translated.
+ * Tests the swarm ports between the hosts that are about to join and the other nodes. A host is skipped if the address
+ * at which the others will reach it is uncertain: the address is unknown, is given as an interface name, or is behind
+ * NAT.
  *
- * @param ends the hosts that join, and those of the swarm they come into
- * @param joining names of the former
- * @param all how many there are, of which {@code ends} may be a part
+ * @param ends the joining hosts and the existing swarm members to probe
+ * @param joining the names of the joining hosts
+ * @param all the total number of joining hosts and members, of which {@code endpoints} may be a subset
  */
 record JoinProbe(List<ProbeEndpoint> ends, Set<String> joining, List<SwarmPort> ports, int all) {
 
-    /** Each host sends to each other one: beyond this it would take long, and tell little more. */
+    /**
+     * The maximum number of hosts to probe. Every host probes every other, so more would be slow and add little
+     * information.
+     */
     static final int MOST = 32;
 
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}");
@@ -55,7 +59,7 @@ record JoinProbe(List<ProbeEndpoint> ends, Set<String> joining, List<SwarmPort> 
         ProbeEndpoint usual = ProbeEndpoint.of(look.name(), look.looking(), look.sight(), window.outputs(host), demands.manager(host));
         Entries node = demands.spec(host.as("node")).orElse(Entries.NONE);
         boolean told = joins && !(node.get("advertise_addr") instanceof Value.Nothing);
-        // One that joins anew may do so just because the address it tells now is wrong.
+        // Ignore the current advertise address of a rejoining node: it may be rejoining because that address is wrong.
         String untold = joins ? ProbeEndpoint.reached(window.outputs(host)) : usual.address();
         String address = told ? Values.textOf(node, "advertise_addr").orElse("") : untold;
         boolean own = usual.own().isEmpty() || usual.own().contains(address);
@@ -64,20 +68,20 @@ record JoinProbe(List<ProbeEndpoint> ends, Set<String> joining, List<SwarmPort> 
                 : Optional.empty();
     }
 
-    /** Whether there is anybody to try them with. */
+    /** Returns whether there is a joining host and at least one other host to probe. */
     boolean needed() {
         return ends.size() > 1 && ends.stream().anyMatch(end -> joining.contains(end.name()));
     }
 
-    /** What is being done, for people. */
+    /** Returns the progress message that announces the probe. */
     String announced() {
         String tried = String.join(", ", ports.stream().map(SwarmPort::toString).toList());
         return all > ends.size()
-                ? "Trying ports between " + ends.size() + " of the " + all + " hosts (skep doctor tries all): " + tried
-                : "Trying ports between the " + ends.size() + " hosts: " + tried;
+                ? "Testing ports between " + ends.size() + " of " + all + " hosts (`skep doctor` tests all of them): " + tried
+                : "Testing ports between " + ends.size() + " hosts: " + tried;
     }
 
-    /** Tries them. One that is blocked is grave; where nothing is known of a host, that is said once. */
+    /** Runs the probe. A blocked port is an error. Inconclusive results are reported once for each target host. */
     List<Finding> findings() throws InterruptedException {
         List<Finding> found = new ArrayList<>();
         Set<String> unknown = new HashSet<>();

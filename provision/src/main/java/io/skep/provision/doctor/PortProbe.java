@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Tries the ports that nodes need, from every host to every other, all at once. Takes about five seconds, or half a minute where something is blocked. */
+/**
+ * Tests the swarm ports from every host to every other host concurrently. Takes about five seconds, or about half a
+ * minute if a port is blocked.
+ */
 public final class PortProbe {
 
     private final List<ProbeEndpoint> ends;
@@ -26,16 +29,16 @@ public final class PortProbe {
     }
 
     /**
-     * Every pair with every port that the one needs of the other.
+     * Returns a result for every ordered pair of hosts and every port that the source must reach on the target.
      *
-     * @param token a word of this run, by which what it sends is known
+     * @param token a value unique to this run that identifies its packets
      */
     public static List<Wire> between(List<ProbeEndpoint> ends, List<SwarmPort> ports, String token) throws InterruptedException {
         List<Wire> wires = new PortProbe(ends, ports, token).probe();
         if (wires.stream().noneMatch(PortProbe::blocked)) {
             return wires;
         }
-        // Hosts that are very busy miss what came: blocked is what is so twice.
+        // A heavily loaded host can miss packets, so report a port as blocked only if a second probe agrees.
         List<Wire> again = new PortProbe(ends, ports, token).probe();
         List<Wire> certain = new ArrayList<>();
         for (int index = 0; index < wires.size(); index++) {
@@ -90,7 +93,7 @@ public final class PortProbe {
             try {
                 lines.put(end.name(), host.look(command).out().lines().collect(Collectors.toSet()));
             } catch (RemoteException unreached) {
-                // Nothing is known of it then, which is what its wires say.
+                // Without output, the results for this host are reported as unknown.
                 lines.put(end.name(), Set.of());
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
@@ -112,7 +115,7 @@ public final class PortProbe {
         return knocked && certain && seen.contains("watching") ? Wire.State.BLOCKED : Wire.State.UNKNOWN;
     }
 
-    /** Whether somebody came whom nobody knows: it may be one of the hosts, whose address was translated on the way. */
+    /** Returns whether a connection came from an unknown address, which may belong to one of the hosts behind NAT. */
     private boolean stranger(String line, SwarmPort port) {
         String head = "tcp " + port.number() + " ";
         return line.startsWith(head)

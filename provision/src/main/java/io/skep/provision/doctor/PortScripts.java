@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What watching and knocking hosts run. The watcher opens no port: it reads what the kernel lets in (raw(7)), behind the firewall's INPUT
- * chain, so that it does not matter whether anybody listens yet. Perl and bash are on every Debian and Ubuntu.
+ * The receiver and sender scripts of the port probe. The receiver does not bind a port. It reads incoming packets from
+ * raw sockets (see raw(7)), after the firewall's INPUT chain, so it works whether or not a service is listening yet.
+ * Perl and bash are present on every Debian and Ubuntu system.
  */
 final class PortScripts {
 
@@ -68,7 +69,7 @@ final class PortScripts {
             done
             """;
 
-    /** How the lines of the two begin. */
+    /** The prefixes of the receiver and sender command lines. */
     static final String WATCHES = Command.quoted(List.of("sh", "-c", AS_ROOT));
 
     static final String KNOCKS = Command.quoted(List.of("bash", "-c", KNOCK));
@@ -76,9 +77,11 @@ final class PortScripts {
     private PortScripts() {}
 
     /**
-     * Prints {@code watching}, then a line for everything that comes in: {@code tcp 2377 10.0.0.5}, {@code udp 7946 NAME}.
+     * Returns the receiver command. It prints {@code watching}, then a line for each incoming probe, such as {@code tcp
+     * 2377 10.0.0.5} or {@code udp 7946 NAME}.
      *
-     * @param expected how many different lines of udp there are where nothing is blocked: soon after them it ends
+     * @param expected the number of distinct UDP lines if nothing is blocked; the receiver exits shortly after the last
+     *     one
      */
     static Command watch(String token, int expected, List<String> ports) {
         List<String> words = new ArrayList<>(
@@ -90,7 +93,10 @@ final class PortScripts {
         return Command.reading(words.toArray(String[]::new));
     }
 
-    /** Prints {@code knocking}, then {@code open tcp/10.0.0.5/2377} for each connection that came about. */
+    /**
+     * Returns the sender command. It prints {@code knocking}, then a line such as {@code open tcp/10.0.0.5/2377} for
+     * each successful connection.
+     */
     static Command knock(String token, String me, List<String> targets) {
         List<String> words = new ArrayList<>(List.of("bash", "-c", KNOCK, "bash", token, me));
         words.addAll(targets);

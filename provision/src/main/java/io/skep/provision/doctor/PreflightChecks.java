@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What is to be said of hosts before a plan is carried out on them. Grave is only what is certain for this very plan: more is said as a warning, and
- * what apply mends by itself is not said. Pure.
+ * Evaluates the inspected hosts before a plan is applied. Only problems that are certain to break this plan are errors;
+ * the rest are warnings. Problems that apply fixes by itself are not reported. Has no side effects.
  */
 record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<Address, CheckedHost> looked) {
 
-    /** What is said of each host on which something is done. */
+    /** Returns the findings for each host that gets an engine or joins the swarm. */
     List<Finding> ofEach() {
         List<Finding> found = new ArrayList<>();
         for (Address host : hosts.subjects()) {
@@ -31,7 +31,7 @@ record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<
         List<Finding> found = new ArrayList<>(look.unfit());
         demands.rules().of(look.name(), look.sight()).stream()
                 .filter(each -> concerns(host, each))
-                // This machine may be the one whose clock is wrong.
+                // Only a warning: the local clock may be the wrong one.
                 .map(each -> each.check().equals("clock") ? each.lesser() : each)
                 .forEach(found::add);
         return found;
@@ -39,7 +39,7 @@ record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<
 
     private boolean concerns(Address host, Finding finding) {
         return switch (finding.check()) {
-            // Apply unlocks it, or has it leave and join anew.
+            // Apply unlocks the node, or makes it leave and rejoin.
             case "swarm" -> false;
             case "pools", "kernel" -> hosts.joining().contains(host);
             case DiskChecks.STORAGE -> overlaid(host);
@@ -47,7 +47,7 @@ record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<
         };
     }
 
-    /** Whether its engine lays the files of images over each other, as it does where no other storage driver is written. */
+    /** Returns whether the host's engine uses an overlay storage driver, which is the default. */
     private boolean overlaid(Address host) {
         return demands.spec(host.as("engine"))
                 .flatMap(spec -> Values.textOf(spec, "storage_driver"))
@@ -55,7 +55,7 @@ record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<
                 .isEmpty();
     }
 
-    /** What is said of hosts together that are to be one swarm. */
+    /** Returns the findings from comparing the hosts that will form one swarm. */
     List<Finding> ofAll() {
         if (hosts.joining().isEmpty()) {
             return List.of();
@@ -85,7 +85,7 @@ record PreflightChecks(HostRequirements demands, AffectedHosts hosts, SortedMap<
         return found;
     }
 
-    /** Whose clock counts: that of a manager, and of one that is in the swarm already before one that is to be. */
+    /** Returns the manager whose clock is the reference, preferring an existing member to a joining host. */
     private Optional<Address> reference() {
         return looked.entrySet().stream()
                 .map(Map.Entry::getKey)

@@ -6,18 +6,19 @@ import io.skep.plans.text.value.Values;
 import java.util.List;
 
 /**
- * A host that is probed from all others, and from which all others are.
+ * A host that takes part in a port probe, as both sender and receiver.
  *
- * @param address where other nodes reach it
- * @param own all its addresses, by which others know what it sent
- * @param manager whether it is or will be a manager
+ * @param address the address at which other nodes reach the host
+ * @param own all of the host's addresses, by which receivers recognize its packets
+ * @param manager whether the host is, or will be, a manager
  */
 public record ProbeEndpoint(String name, ReadOnlyConnection looking, String address, List<String> own, boolean manager) {
 
     /**
-     * A host that was looked at: reached where it tells other nodes, else in its network with them.
+     * Creates an endpoint for an inspected host. It uses the node's advertise address if there is one, and otherwise
+     * the address from the host's outputs.
      *
-     * @param outputs of the host
+     * @param outputs the outputs of the host resource
      */
     public static ProbeEndpoint of(String name, ReadOnlyConnection looking, HostInspection sight, Entries outputs, boolean manager) {
 
@@ -25,7 +26,7 @@ public record ProbeEndpoint(String name, ReadOnlyConnection looking, String addr
                 name, looking, sight.node().isEmpty() ? reached(outputs) : sight.node(), sight.addresses(), manager);
     }
 
-    /** Where a host is in its network with the others, by its outputs. */
+    /** Returns the private address from a host's outputs, falling back to its main address. */
     static String reached(Entries outputs) {
         return Values.textOf(outputs, "private_address")
                 .or(() -> Values.textOf(outputs, "address"))

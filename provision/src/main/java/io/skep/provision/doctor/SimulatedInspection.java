@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What a healthy host of a simulated world answers to this package's commands. */
+/** Simulates a healthy host's responses to the diagnostic commands in this package. */
 public final class SimulatedInspection {
 
     private static final Pattern TARGET = Pattern.compile("(?:tcp|udp)/[^/ ]+/\\d+");
@@ -22,11 +22,11 @@ public final class SimulatedInspection {
     private SimulatedInspection() {}
 
     /**
-     * Its answer; empty for any other command. Every port is open there.
+     * Returns the response to a diagnostic command, or empty for any other command. All ports are reported as open.
      *
-     * @param full whether its disk is
-     * @param engine the version of the running engine; empty where none runs
-     * @param swarm the engine's own place in a swarm, asked where somebody wants to know
+     * @param full whether the disk is full
+     * @param engine the version of the running engine, or an empty string if none is running
+     * @param swarm supplies the engine's swarm state on demand
      */
     public static Optional<CommandResult> answer(Command command, boolean full, String engine, Supplier<String> swarm) {
         String line = command.line();
@@ -50,14 +50,16 @@ public final class SimulatedInspection {
         return Optional.empty();
     }
 
-    /** A host's answer with the time that its clock shows, where the command asks for that. */
+    /** Adds the host's clock reading to a response if the command is the inspection command. */
     public static CommandResult timed(Command command, CommandResult answer, Instant clock) {
         return command.line().startsWith(HostInspector.COMMAND.line())
                 ? new CommandResult(answer.exit(), "clock " + clock.toEpochMilli() + "\n" + answer.out(), answer.err())
                 : answer;
     }
 
-    /** What a host was answered by others, where these addresses are behind firewalls that let nothing in. */
+    /**
+     * Removes the successful connections to the given addresses from a sender's output, as if a firewall blocked them.
+     */
     public static CommandResult blocked(CommandResult answer, Set<String> addresses) {
         String left = answer.out()
                 .lines()

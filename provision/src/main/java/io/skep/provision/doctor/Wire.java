@@ -2,22 +2,22 @@ package io.skep.provision.doctor;
 
 import java.util.Optional;
 
-/** Whether a port of one host is reached from another. */
+/** The result of probing one port of a host from another host. */
 public record Wire(String from, String to, SwarmPort port, State state) {
 
-    /** What the probe found. */
+    /** The outcome of a probe. */
     public enum State {
-        /** What was sent came in there. */
+        /** The probe reached the target. */
         OPEN,
-        /** It did not, though somebody watched for it. */
+        /** The receiver was running, but the probe did not arrive. */
         BLOCKED,
-        /** Nobody could watch there. */
+        /** The result is inconclusive, for example because the receiver could not run. */
         UNKNOWN
     }
 
-    /** What is to be said of it; empty where it is open. */
+    /** Returns an error for a blocked port, a warning for an inconclusive result, or empty for an open port. */
     public Optional<Finding> finding() {
-        String what = port + " is not reached from " + from;
+        String what = port + " is unreachable from " + from;
         return switch (state) {
             case OPEN -> Optional.empty();
             case BLOCKED ->
@@ -26,15 +26,14 @@ public record Wire(String from, String to, SwarmPort port, State state) {
                         "port",
                         to,
                         what,
-                        "Open it in the firewalls between them and on " + to
-                                + " (iptables -L INPUT, the cloud's security group)"));
+                        "Open the port on " + to + " and in any firewall between the hosts (check `iptables -L INPUT` and the cloud security group)"));
             case UNKNOWN ->
                 Optional.of(new Finding(
                         false,
                         "port",
                         to,
-                        "it is not known whether " + what,
-                        "Watching for it takes root and perl on " + to + ", and knocking bash on " + from));
+                        "could not determine whether " + what,
+                        "The test requires root access and perl on " + to + ", and bash on " + from));
         };
     }
 }

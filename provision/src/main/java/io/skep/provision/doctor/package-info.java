@@ -1,4 +1,7 @@
-/** Looks hosts over before they are one swarm: each alone, and from each to each other. Changes nothing on them. */
+/**
+ * Read-only diagnostics for {@code skep doctor} and the preflight checks. Inspects each host and tests the swarm ports
+ * between hosts.
+ */
 @NullMarked
 package io.skep.provision.doctor;
 

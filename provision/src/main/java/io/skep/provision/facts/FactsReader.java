@@ -4,7 +4,7 @@ import io.skep.plans.remote.Command;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The command that reads the facts, and what its lines mean. */
+/** Defines the command that collects {@link HostFacts} and parses its output. */
 final class FactsReader {
 
     private static final String SCRIPT = """

@@ -9,21 +9,22 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * What a host is. What could not be found out is an empty text or 0, never a guess.
+ * Describes a host's operating system and hardware. A value that could not be determined is an empty string or 0, never
+ * a guess.
  *
- * @param system {@code ID} of os-release(5): {@code debian}, {@code rocky}, {@code opensuse-leap}
- * @param version {@code VERSION_ID} of os-release(5): {@code 12}, {@code 24.04}
- * @param codename {@code VERSION_CODENAME} of os-release(5): {@code bookworm}
- * @param architecture as the kernel says it: {@code x86_64}, {@code aarch64}
- * @param init what starts services: {@code systemd openrc sysvinit}; anything else is the name of process 1. Each is told by what it alone
- *     leaves in {@code /run}, for systemd see sd_booted(3)
- * @param cgroups version of the control groups that process 1 lives in: 1, or 2
- * @param packages the package tool: {@code apt-get dnf yum zypper apk pacman}, the first that is there
- * @param kernel release of the kernel
- * @param memory in bytes
- * @param cpus that may be used
- * @param ipVs whether the kernel balances connections (ip_vs), or has the module for it
- * @param cloudInit whether cloud-init is there, and may still be at work
+ * @param system {@code ID} from os-release(5), such as {@code debian}, {@code rocky} or {@code opensuse-leap}
+ * @param version {@code VERSION_ID} from os-release(5), such as {@code 12} or {@code 24.04}
+ * @param codename {@code VERSION_CODENAME} from os-release(5), such as {@code bookworm}
+ * @param architecture the kernel's machine name, such as {@code x86_64} or {@code aarch64}
+ * @param init the init system: {@code systemd}, {@code openrc}, {@code sysvinit}, or else the name of process 1. It is
+ *     detected by its directory in {@code /run}; for systemd, see sd_booted(3)
+ * @param cgroups the cgroup version of process 1, either 1 or 2
+ * @param packages the package manager: the first of {@code apt-get dnf yum zypper apk pacman} that is installed
+ * @param kernel the kernel release
+ * @param memory the total memory in bytes
+ * @param cpus the number of usable CPUs
+ * @param ipVs whether IPVS load balancing (ip_vs) is in the kernel or available as a module
+ * @param cloudInit whether cloud-init is installed, and so may still be running
  */
 public record HostFacts(
         String system,
@@ -39,18 +40,18 @@ public record HostFacts(
         boolean ipVs,
         boolean cloudInit) {
 
-    /** The command that reads them. */
+    /** The command that collects the facts. */
     public static final Command READING = FactsReader.COMMAND;
 
-    /** Kept with the connection, which is one for a host in a run, and another for a host that is made anew. */
+    /** Caches facts by connection. A run has one connection for each host, and a replaced host gets a new one. */
     private static final Map<ReadOnlyConnection, HostFacts> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** What that command printed. */
+    /** Parses the output of {@link #READING}. */
     public static HostFacts parse(String printed) {
         return FactsReader.parse(printed);
     }
 
-    /** The facts of a host, read the first time they are asked for on this connection: once in a run. */
+    /** Returns a host's facts. They are read on first use and cached for the connection, which lasts for one run. */
     public static HostFacts of(ReadOnlyConnection host) throws RemoteException, InterruptedException {
         HostFacts known = KNOWN.get(host);
         if (known == null) {
@@ -60,7 +61,7 @@ public record HostFacts(
         return known;
     }
 
-    /** To be called after an act that may change them, such as one that installs packages: they are read again when next asked for. */
+    /** Discards the cached facts. Call this after an operation that may change them, such as installing packages. */
     public static void changed(ReadOnlyConnection host) {
         KNOWN.remove(host);
     }
@@ -69,22 +70,22 @@ public record HostFacts(
         CommandResult output = host.look(FactsReader.COMMAND);
         if (!output.ok()) {
             throw new RemoteException(
-                    "cannot tell what kind of system this is: " + output.err().strip(), false);
+                    "cannot detect the host's operating system: " + output.err().strip(), false);
         }
         return FactsReader.parse(output.out());
     }
 
-    /** System and version, for people: {@code debian 12}. */
+    /** Returns the operating system and version for messages, such as {@code debian 12}. */
     public String shown() {
         return system.isEmpty() ? "an unknown system" : (system + " " + version).strip();
     }
 
-    /** Whether services are systemd's. */
+    /** Returns whether the init system is systemd. */
     public boolean systemd() {
         return init.equals("systemd");
     }
 
-    /** Whether services are started by scripts: those of OpenRC, or of SysV. */
+    /** Returns whether services are started by OpenRC or SysV init scripts. */
     public boolean scripted() {
         return init.equals("openrc") || init.equals("sysvinit");
     }

@@ -1,4 +1,7 @@
-/** What one needs to know of a host before anything is done to it: read with one command, parsed without touching anything. */
+/**
+ * Collects the facts that skep needs before it provisions a host. One command reads them, and parsing has no side
+ * effects.
+ */
 @NullMarked
 package io.skep.provision.facts;
 

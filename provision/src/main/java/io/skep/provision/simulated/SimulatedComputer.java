@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One computer of a simulated world: its files, its packages, and the detached commands it has run. It understands the
- * commands this room sends, recognised by their text. Safe for several threads.
+ * A simulated host: its files, its packages and the results of its detached commands. It recognizes the provision
+ * module's commands by their text. Thread-safe.
  */
 public final class SimulatedComputer {
 
@@ -33,10 +33,10 @@ public final class SimulatedComputer {
     private boolean diskFull;
 
     /**
-     * A fresh computer.
+     * Creates a newly provisioned host.
      *
-     * @param image its system: {@code debian-12}
-     * @param swarm the state of its engine in a swarm, asked when somebody wants to know
+     * @param image the operating system image, such as {@code debian-12}
+     * @param swarm supplies the engine's swarm state on demand
      */
     public SimulatedComputer(String image, Supplier<String> swarm) {
         this.facts = factsOf(image);
@@ -59,32 +59,32 @@ public final class SimulatedComputer {
                 """.formatted(system[0], system[1]);
     }
 
-    /** Whether an engine answers on it. */
+    /** Returns whether the host's engine is running. */
     public synchronized boolean engineRuns() {
         return engine.runs();
     }
 
-    /** Its engine exits, as after a crash. */
+    /** Stops the engine, as if it had crashed. */
     public synchronized void stopEngine() {
         engine.stop();
     }
 
-    /** From now on its disk is full, or is not any more. */
+    /** Sets whether the disk is full. */
     public synchronized void fillDisk(boolean full) {
         diskFull = full;
     }
 
-    /** Whether its disk is full. */
+    /** Returns whether the disk is full. */
     public synchronized boolean diskFull() {
         return diskFull;
     }
 
-    /** It starts again: what is on disk stays. */
+    /** Reboots the host. Files are preserved. */
     public synchronized void reboot() {
         engine.rebooted();
     }
 
-    /** Carries out one of this room's commands; empty for any other. */
+    /** Executes a command from the provision module, or returns empty for any other command. */
     public synchronized Optional<CommandResult> answer(Command command) {
         return command.line().equals(HostFacts.READING.line())
                 ? Optional.of(new CommandResult(0, facts, ""))
@@ -93,17 +93,17 @@ public final class SimulatedComputer {
                         .or(() -> engine.answer(command));
     }
 
-    /** What a detached command of this id left, where it was run already. */
+    /** Returns the result of the detached command with the given ID, or empty if it has not run. */
     public synchronized Optional<CommandResult> left(String id) {
         return Optional.ofNullable(detached.get(id));
     }
 
-    /** A detached command of this id has ended. */
+    /** Stores the result of a finished detached command. */
     public synchronized void leave(String id, CommandResult output) {
         detached.put(id, output);
     }
 
-    /** The content of a file. */
+    /** Returns the content of a file, or empty if it does not exist. */
     public synchronized Optional<byte[]> file(String path) {
         return Optional.ofNullable(files.get(path)).map(text -> text.getBytes(StandardCharsets.ISO_8859_1));
     }
@@ -113,7 +113,7 @@ public final class SimulatedComputer {
         files.put(path, new String(content, StandardCharsets.ISO_8859_1));
     }
 
-    /** Copies a file to it: an image archive, of which only the names of its images are kept. */
+    /** Uploads an image archive. Only the IDs and tags of its images are stored. */
     public void copy(Path file, String path) throws IOException {
         List<ImageArchive.Image> images = ImageArchive.of(file).images();
         String lines = images.stream()
@@ -122,7 +122,7 @@ public final class SimulatedComputer {
         write(path, lines.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** All of it as one line of JSON. */
+    /** Serializes the host's state to one line of JSON. */
     public synchronized String text() {
         ObjectNode document = JSON.createObjectNode();
         files.forEach(document.putObject("files")::put);
@@ -133,7 +133,7 @@ public final class SimulatedComputer {
         return JSON.writeValueAsString(document);
     }
 
-    /** Is again what it was when {@link #text} was taken. */
+    /** Restores the state that {@link #text} serialized. */
     public synchronized void read(String text) {
         ObjectNode document = (ObjectNode) JSON.readTree(text);
         files.putAll(SimulatedEngine.texts(document, "files"));

@@ -1,4 +1,4 @@
-/** Computers that exist in a simulated world only: they answer the commands that this room sends, and no others. */
+/** Simulated hosts that respond to the provision module's commands and to no others. */
 @NullMarked
 package io.skep.provision.simulated;
 

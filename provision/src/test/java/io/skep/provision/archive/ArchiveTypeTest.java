@@ -32,7 +32,7 @@ class ArchiveTypeTest {
     private final ArchiveType type = new ArchiveType();
 
     @Test
-    void a_renamed_file_updates_the_archive_and_replaces_nothing() {
+    void renaming_the_file_is_an_update_and_not_a_replacement() {
         Entries before = spec("old.tar");
         Entries after = spec("new.tar");
 
@@ -44,7 +44,7 @@ class ArchiveTypeTest {
     }
 
     @Test
-    void a_file_under_another_name_does_not_stand_for_the_wanted_one() throws IOException {
+    void refresh_reads_the_file_in_the_state_and_not_the_renamed_one() throws IOException {
         Files.writeString(folder.resolve("old.tar"), "old");
         FakeHostContext world = new FakeHostContext(folder);
 
@@ -63,7 +63,7 @@ class ArchiveTypeTest {
         return Entries.of(Map.of("file", Values.text(file), "build", Values.texts(List.of("sh", "make.sh"))));
     }
 
-    /** A plan of nothing else. */
+    /** A plan context without any other resources. */
     private record Nothing() implements PlanContext {
         @Override
         public SortedSet<Address> wanted(String kind) {

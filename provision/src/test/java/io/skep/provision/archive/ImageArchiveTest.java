@@ -26,7 +26,7 @@ class ImageArchiveTest {
     private Path folder;
 
     @Test
-    void the_images_of_an_older_archive_are_read_from_its_manifest() throws IOException {
+    void reads_images_from_a_legacy_archive() throws IOException {
         Path file = folder.resolve("older.tar");
         write(Files.newOutputStream(file), "./manifest.json", OLDER);
 
@@ -35,7 +35,7 @@ class ImageArchiveTest {
     }
 
     @Test
-    void a_newer_compressed_archive_names_its_images_by_blob() throws IOException {
+    void reads_image_ids_from_blob_paths_in_a_compressed_archive() throws IOException {
         Path file = folder.resolve("newer.tar.gz");
         write(new GZIPOutputStream(Files.newOutputStream(file)), "manifest.json", NEWER);
 
@@ -46,7 +46,7 @@ class ImageArchiveTest {
     }
 
     @Test
-    void a_tar_without_manifest_is_refused_by_name() throws IOException {
+    void rejects_a_tar_without_a_manifest() throws IOException {
         Path file = folder.resolve("other.tar");
         write(Files.newOutputStream(file), "README", "hello");
 
@@ -57,7 +57,7 @@ class ImageArchiveTest {
     }
 
     @Test
-    void anything_else_is_refused_by_name() throws IOException {
+    void rejects_a_file_that_is_not_a_tar() throws IOException {
         Path file = Files.writeString(folder.resolve("notes.txt"), "not a tar at all ".repeat(100));
 
         assertThatThrownBy(() -> ImageArchive.of(file))

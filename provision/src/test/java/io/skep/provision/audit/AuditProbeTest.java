@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The look as a shell runs it, with a client of the engine that notes what it was asked. */
+/** Runs the audit script in a real shell, with a stub docker CLI that logs its calls. */
 class AuditProbeTest {
 
     @TempDir
@@ -42,7 +42,7 @@ class AuditProbeTest {
     }
 
     @Test
-    void one_round_trip_brings_the_engine_its_containers_and_its_networks() throws Exception {
+    void collects_engine_container_and_network_data_in_one_round_trip() throws Exception {
         program("systemctl", "[ \"$1\" = is-active ] || echo 'Listen=/run/docker.sock (Stream)'");
 
         AuditFacts sight = look();
@@ -57,13 +57,13 @@ class AuditProbeTest {
         assertThat(sight.rules()).containsExactly("-w /usr/sbin/dockerd -p rwxa -k docker");
         assertThat(sight.trusted()).containsExactly("ann", "bob");
         assertThat(sight.sockets()).containsExactly("/run/docker.sock (Stream)");
-        // The container's process is the look's own shell here, which may do what this test may.
+        // The stub reports the script's shell as the container's process, which inherits this test's privileges.
         boolean free = Files.readString(Path.of("/proc/self/status")).contains("NoNewPrivs:\t0");
         assertThat(sight.free()).hasSize(free ? 1 : 0);
     }
 
     @Test
-    void an_engine_that_runs_and_does_not_answer_is_not_taken_for_none() throws Exception {
+    void fails_if_the_engine_is_running_but_does_not_respond() throws Exception {
         program("systemctl", "exit 0");
         program("pidof", "echo 7");
         program("docker", "echo '{\"version\":\"\",\"root\":\"\"}'");
@@ -75,7 +75,7 @@ class AuditProbeTest {
     }
 
     @Test
-    void an_engine_that_does_not_list_its_containers_is_not_taken_for_one_without() throws Exception {
+    void fails_if_the_engine_cannot_list_its_containers() throws Exception {
         program("systemctl", "exit 0");
         program("docker", "[ \"$1\" = info ] && echo '{\"version\":\"28.5.2\"}'");
 
@@ -83,7 +83,7 @@ class AuditProbeTest {
     }
 
     @Test
-    void mapped_users_have_a_folder_in_the_engines_own_and_older_systems_name_the_kind_of_a_socket() throws Exception {
+    void handles_a_remapped_data_root_and_the_socket_output_of_older_systemd() throws Exception {
         program("systemctl", "[ \"$1\" = is-active ] || echo ListenStream=0.0.0.0:2376");
         program("docker", """
                 [ "$1" != info ] || echo '{"version":"28.5.2","root":"%s/1000.1000","security":["name=userns"]}'
@@ -96,7 +96,7 @@ class AuditProbeTest {
     }
 
     @Test
-    void an_engine_that_does_not_run_is_not_asked() throws Exception {
+    void does_not_query_a_stopped_engine() throws Exception {
         program("systemctl", "exit 3");
 
         AuditFacts sight = look();
@@ -107,13 +107,13 @@ class AuditProbeTest {
     }
 
     @Test
-    void nothing_is_changed_and_no_environment_of_a_container_is_read() {
+    void is_read_only_and_does_not_read_container_environments() {
         assertThat(AuditProbe.COMMAND.changes()).isFalse();
         assertThat(AuditProbe.COMMAND.line()).doesNotContain(".Env", "{{json .}}", "{{json .Config}}");
     }
 
     @Test
-    void a_look_that_fails_is_no_host_without_anything() {
+    void throws_if_the_script_fails() {
         FakeHost host = new FakeHost().answers(AuditProbe.COMMAND, 127, "");
 
         assertThatThrownBy(() -> AuditProbe.at(host)).isInstanceOf(RemoteException.class);
@@ -132,7 +132,7 @@ class AuditProbeTest {
         return AuditFacts.parse(output.out());
     }
 
-    /** The folder is there where systemd is process 1. */
+    /** Runs the script with the systemd marker directory redirected to an existing one, as on a systemd host. */
     private CommandResult run() throws IOException, InterruptedException {
         String line = AuditProbe.COMMAND.line().replace("/run/systemd/system", root.toString());
         Path errors = root.resolve("errors");

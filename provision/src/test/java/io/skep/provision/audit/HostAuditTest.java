@@ -14,40 +14,40 @@ class HostAuditTest {
     private static final Entries HARDENED = Entries.NONE.with("options", Hardening.SETTINGS);
 
     @Test
-    void a_setting_that_the_topology_itself_says_is_told_as_its_own() {
+    void reports_when_the_topology_sets_the_failing_value() {
         Entries own = Entries.NONE.with("options", Hardening.SETTINGS.with("icc", Values.bool(true)));
 
         assertThat(judged("2.2", "daemon {'icc':true}", own))
-                .isEqualTo(ControlResult.fail("icc is true; the topology says so itself"));
+                .isEqualTo(ControlResult.fail("icc is true; the topology sets this value"));
         assertThat(judged(
                         "2.13",
                         "info {'logging':'local'}; daemon {'log-driver':'local'}",
                         Entries.of(Map.of("log_driver", Values.text("local")))))
-                .isEqualTo(ControlResult.fail("the log driver is local; the topology says so itself"));
+                .isEqualTo(ControlResult.fail("the log driver is local; the topology sets this value"));
     }
 
     @Test
-    void a_setting_that_was_not_applied_yet_or_was_changed_by_hand_is_left_to_apply() {
+    void suggests_apply_for_an_unapplied_or_drifted_setting() {
         assertThat(judged("2.2", "", HARDENED))
-                .isEqualTo(ControlResult.fail("icc is true; the topology asks for false, and apply sets it"));
+                .isEqualTo(ControlResult.fail("icc is true; the topology specifies false, which `skep apply` will set"));
         assertThat(judged("2.2", "daemon {'icc':false}", HARDENED)).isEqualTo(ControlResult.pass("icc is false"));
         assertThat(judged("2.2", "", Entries.NONE)).isEqualTo(ControlResult.fail("icc is true"));
     }
 
     @Test
-    void another_value_that_fails_too_is_not_called_better_and_a_secret_is_not_told() {
+    void shows_a_desired_value_that_also_fails_but_hides_a_sensitive_one() {
         String now = "info {'logging':'json-file'}";
         Value secret = new Value.Secret(Values.text("s3cret"), new Value.Source("var.x", Entries.NONE));
 
         assertThat(judged("2.13", now, Entries.NONE.with("log_driver", Values.text("local")))
                         .why())
-                .isEqualTo("the log driver is json-file; the topology asks for local, and apply sets it");
+                .isEqualTo("the log driver is json-file; the topology specifies local, which `skep apply` will set");
         assertThat(judged("2.13", now, Entries.NONE.with("log_driver", secret)).why())
-                .isEqualTo("the log driver is json-file; the topology asks for another, and apply sets it");
+                .isEqualTo("the log driver is json-file; the topology specifies another value, which `skep apply` will set");
     }
 
     @Test
-    void a_host_passes_all_that_the_hardening_sets() {
+    void a_hardened_host_passes_every_control_that_hardening_covers() {
         String settings = "daemon {'icc':false,'log-level':'info','no-new-privileges':true,'userland-proxy':false}";
         HostAudit audit = HostAudit.of(Recorded.sight(settings), HARDENED);
 

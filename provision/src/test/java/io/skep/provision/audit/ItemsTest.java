@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every item that can be judged, on a host that passes it and on one that does not. */
+/** Evaluates every automated CIS control against a compliant and a non-compliant host. */
 class ItemsTest {
 
-    /** Number | what a host told that passes | what one told that fails, or ends as is written behind it. */
+    /**
+     * The columns are: control number, probe output that passes, probe output that does not, and its expected status
+     * (FAIL if omitted).
+     */
     private static final String CASES = """
             1.1.1  | place root /d; apart                                   | place root /d
             1.1.2  | trusted                                                | trusted ann,bob                             | BY_HAND
@@ -148,13 +151,13 @@ class ItemsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void an_item_is_judged_both_ways(Case each) {
+    void evaluates_a_control_for_compliant_and_non_compliant_hosts(Case each) {
         assertThat(verdict(each.number(), each.passes())).isEqualTo(ControlStatus.PASS);
         assertThat(verdict(each.number(), each.fails())).isEqualTo(each.other());
     }
 
     @Test
-    void all_others_are_left_to_a_person_wherever_they_apply() {
+    void all_other_controls_require_manual_review() {
         List<String> judged = cases().stream().map(Case::number).toList();
 
         assertThat(CisBenchmark.ITEMS)
@@ -168,7 +171,7 @@ class ItemsTest {
     }
 
     @Test
-    void what_a_host_does_not_have_is_not_judged() {
+    void skips_controls_that_do_not_apply_to_the_host() {
         AuditFacts bare = AuditFacts.parse("");
 
         assertThat(CisBenchmark.ITEMS.stream()
@@ -183,14 +186,14 @@ class ItemsTest {
     }
 
     @Test
-    void a_manager_without_a_leader_tells_nothing_of_its_swarm() {
+    void swarm_controls_require_manual_review_if_there_is_no_leader() {
         String silent = "info {'swarm':'active','manager':true,'managers':0,'trouble':'there is no leader'}";
 
         assertThat(List.of("7.1", "7.3", "7.5")).allMatch(number -> verdict(number, silent) == ControlStatus.BY_HAND);
     }
 
     @Test
-    void containers_that_fail_are_named_and_many_are_counted() {
+    void names_the_first_failing_containers_and_counts_the_rest() {
         String five = Stream.of(1, 2, 3, 4, 5)
                 .map(slot ->
                         "container {'name':'/web." + slot + ".abcdefghijklmnopqrstuvwxy','host':{'Privileged':true}}")

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Looks as a host would print them, written short: lines between semicolons, with single quotes; an engine runs unless it says otherwise. */
+/**
+ * Builds {@link AuditFacts} from abbreviated probe output, in which semicolons separate lines and single quotes stand
+ * for double quotes. The engine is running unless the output says otherwise.
+ */
 final class Recorded {
 
     private static final String RUNS = "\"version\":\"28.5.2\"";

@@ -23,7 +23,7 @@ class BundleBuilderTest {
     private final PlayedPrograms played = new PlayedPrograms();
 
     @Test
-    void an_engine_and_images_are_packed_and_what_is_missing_is_pulled() throws Exception {
+    void bundles_an_engine_and_images_and_pulls_missing_images() throws Exception {
         PlayedPrograms.engine(folder.resolve("docker-28.5.2.tgz"));
         played.lacks("web:2");
 
@@ -52,7 +52,7 @@ class BundleBuilderTest {
     }
 
     @Test
-    void the_same_parts_give_the_same_bytes() throws Exception {
+    void produces_the_same_bytes_for_the_same_parts() throws Exception {
         make(new Engine.Fetched(), "redis:7");
         byte[] first = Files.readAllBytes(folder.resolve("site.skepbundle"));
 
@@ -62,7 +62,7 @@ class BundleBuilderTest {
     }
 
     @Test
-    void packages_are_fetched_with_all_they_need_whatever_is_installed_here() throws Exception {
+    void downloads_all_dependencies_even_if_they_are_installed_locally() throws Exception {
         BundleManifest made = make(new Engine.Fetched());
 
         assertThat(made.engine()).hasValueSatisfying(part -> {
@@ -78,7 +78,7 @@ class BundleBuilderTest {
     }
 
     @Test
-    void what_a_killed_run_left_neither_goes_in_nor_stays() throws Exception {
+    void discards_the_leftovers_of_a_killed_run() throws Exception {
         Path left = Files.createDirectory(folder.resolve("site.skepbundle.parts"));
         Files.writeString(left.resolve("docker.io_19.03.0-1_amd64.deb"), "of a killed run");
         Files.writeString(folder.resolve("site.skepbundle.part"), "half a bundle");
@@ -90,7 +90,7 @@ class BundleBuilderTest {
     }
 
     @Test
-    void a_full_disk_is_told_and_given_its_room_back() throws Exception {
+    void reports_a_full_disk_and_deletes_the_partial_bundle() throws Exception {
         Path packages = Files.createDirectory(folder.resolve("packages"));
         Files.write(packages.resolve("docker.io_1_amd64.deb"), new byte[200_000]);
         Files.createSymbolicLink(folder.resolve("site.skepbundle.part"), Path.of("/dev/full"));
@@ -103,46 +103,45 @@ class BundleBuilderTest {
     }
 
     @Test
-    void an_image_for_another_processor_is_refused_and_the_bundle_from_before_stays() throws Exception {
+    void rejects_an_image_for_another_architecture_and_keeps_the_existing_bundle() throws Exception {
         Files.writeString(folder.resolve("site.skepbundle"), "before");
         PlayedPrograms.engine(folder.resolve("docker.tgz"), 183);
 
         assertThatThrownBy(() -> make(new Engine.Archive(folder.resolve("docker.tgz")), "redis:7"))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The image redis:7 that docker has is for linux/amd64, and the bundle is for linux/arm64."
-                        + " Get that one first: docker pull --platform linux/arm64 redis:7");
+                .hasMessage("The local image redis:7 is for linux/amd64, but the bundle is for linux/arm64." + " Pull the right image first: docker pull --platform linux/arm64 redis:7");
 
         assertThat(folder.resolve("site.skepbundle")).hasContent("before");
         assertThat(files()).containsExactly("docker.tgz", "site.skepbundle");
     }
 
     @Test
-    void what_is_no_engine_is_told_with_its_name() throws Exception {
+    void rejects_an_invalid_engine_archive_or_package_directory() throws Exception {
         Files.writeString(folder.resolve("docker.tgz"), "no archive");
 
         assertThatThrownBy(() -> make(new Engine.Archive(folder.resolve("docker.tgz"))))
                 .hasMessageEndingWith(
-                        "was not made: " + folder.resolve("docker.tgz") + " is no archive that gzip has packed");
+                        "site.skepbundle: " + folder.resolve("docker.tgz") + " is not a gzip archive");
         assertThatThrownBy(() -> make(new Engine.Packages(folder)))
-                .hasMessageEndingWith(folder + " has no package docker.io_..._....deb or docker-ce_..._....deb in it");
+                .hasMessageEndingWith(folder + " contains no docker.io_*.deb or docker-ce_*.deb package");
         assertThatThrownBy(() -> make(new Engine.Packages(folder.resolve("none"))))
-                .hasMessageEndingWith("there is no folder " + folder.resolve("none"));
+                .hasMessageEndingWith("directory " + folder.resolve("none") + " does not exist");
         PlayedPrograms.packages(folder);
         Files.writeString(folder.resolve("docker-ce_5%3a28.5.2-1_amd64.deb"), "another engine");
         assertThatThrownBy(() -> make(new Engine.Packages(folder)))
                 .hasMessageContaining(
-                        "more than one engine in it, docker-ce_5%3a28.5.2-1_amd64.deb and docker.io_20.10.24+dfsg1-1_amd64.deb;");
+                        "more than one engine package: docker-ce_5%3a28.5.2-1_amd64.deb and docker.io_20.10.24+dfsg1-1_amd64.deb;");
     }
 
     @Test
-    void an_engine_that_was_not_fetched_whole_is_refused_where_it_can_be_fetched_again() throws Exception {
+    void rejects_a_truncated_engine_archive() throws Exception {
         Path archive = folder.resolve("docker.tgz");
         PlayedPrograms.engine(archive);
         byte[] whole = Files.readAllBytes(archive);
         Files.write(archive, Arrays.copyOf(whole, whole.length / 2));
 
         assertThatThrownBy(() -> make(new Engine.Archive(archive)))
-                .hasMessageEndingWith(archive + " ends too early: fetch it again");
+                .hasMessageEndingWith(archive + " is truncated; download it again");
     }
 
     private BundleManifest make(Engine engine, String... images) throws InterruptedException {

@@ -26,7 +26,7 @@ class BundleTest {
     private Path file = Path.of("");
 
     @BeforeEach
-    void a_bundle_of_an_engine_and_an_image() throws Exception {
+    void createBundle() throws Exception {
         file = folder.resolve("site.skepbundle");
         PlayedPrograms.engine(folder.resolve("docker.tgz"));
         new BundleBuilder(file, new Engine.Archive(folder.resolve("docker.tgz")), new TreeSet<>(List.of("redis:7")))
@@ -34,7 +34,7 @@ class BundleTest {
     }
 
     @Test
-    void a_part_is_read_where_it_is_and_its_images_are_known_without_reading_it() throws Exception {
+    void reads_a_part_in_place_and_lists_its_images_from_the_manifest() throws Exception {
         try (LocalFile image = LocalFile.open(folder, "site.skepbundle!/redis:7")) {
             image.check();
 
@@ -47,7 +47,7 @@ class BundleTest {
     }
 
     @Test
-    void one_changed_byte_is_found_and_the_part_is_named() throws Exception {
+    void detects_a_changed_byte_and_names_the_part() throws Exception {
         byte[] bytes = Files.readAllBytes(file);
         int engine = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("archive/1-docker.tgz") + 60;
         bytes[engine] ^= 1;
@@ -55,31 +55,31 @@ class BundleTest {
 
         assertThatThrownBy(this::check)
                 .isInstanceOf(IOException.class)
-                .hasMessageStartingWith(file + " is damaged: docker.tgz in it ");
+                .hasMessageStartingWith(file + " is corrupt: part docker.tgz ");
     }
 
     @Test
-    void one_that_was_cut_off_is_refused_at_once() throws Exception {
+    void rejects_a_truncated_bundle() throws Exception {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 100));
 
-        assertThatThrownBy(this::check).hasMessage(file + " is no bundle, or its end is missing: copy it again");
+        assertThatThrownBy(this::check).hasMessage(file + " is not a bundle, or it is truncated; copy it again");
     }
 
     @Test
-    void what_is_missing_or_another_kind_of_file_is_told() throws Exception {
+    void rejects_a_missing_file_and_a_zip_without_a_manifest() throws Exception {
         Files.delete(file);
-        assertThatThrownBy(this::check).hasMessage("there is no file " + file);
+        assertThatThrownBy(this::check).hasMessage(file + " does not exist");
         assertThat(LocalFile.exists(folder, "site.skepbundle!/redis:7")).isFalse();
 
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("readme"));
         }
-        assertThatThrownBy(this::check).hasMessage(file + " is no bundle: it has no manifest.json");
+        assertThatThrownBy(this::check).hasMessage(file + " is not a bundle: it has no manifest.json");
     }
 
     @Test
-    void nothing_but_a_sum_passes_for_one() {
+    void rejects_an_invalid_checksum_in_the_manifest() {
         String manifest = """
                 {"format":1,"architecture":"amd64","parts":[
                  {"kind":"archive","name":"docker.tgz","path":"a","size":1,"sha256":"$(reboot)"}]}
@@ -87,7 +87,7 @@ class BundleTest {
 
         assertThatThrownBy(() -> BundleManifest.read(manifest.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(IOException.class)
-                .hasMessage("its manifest.json has \"$(reboot)\" where a SHA-256 belongs");
+                .hasMessage("its manifest.json contains the invalid SHA-256 \"$(reboot)\"");
     }
 
     private void check() throws IOException {

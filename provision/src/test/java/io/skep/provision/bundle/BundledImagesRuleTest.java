@@ -26,7 +26,7 @@ class BundledImagesRuleTest {
     private final TreeMap<Address, Resource> resources = new TreeMap<>();
 
     @Test
-    void an_image_that_no_bundle_has_is_told_with_its_place() {
+    void warns_about_an_image_that_is_not_bundled_and_gives_its_location() {
         engine("alpha", "site.skepbundle!/redis:7");
         service("cache", "docker.io/library/redis:7@sha256:ab");
         service("web", "nginx");
@@ -34,12 +34,12 @@ class BundledImagesRuleTest {
         assertThat(said()).singleElement().satisfies(warning -> {
             assertThat(warning.severity()).isEqualTo(Severity.WARNING);
             assertThat(warning.detail())
-                    .startsWith("service.web (main.hcl:1:1) runs nginx:latest, which no bundle of its engines has.");
+                    .startsWith("service.web (main.hcl:1:1) uses image nginx:latest, which is not in any engine's bundle.");
         });
     }
 
     @Test
-    void nothing_is_said_where_an_engine_may_have_images_from_elsewhere() {
+    void does_not_warn_if_an_engine_may_get_images_from_elsewhere() {
         service("web", "nginx");
         engine("alpha", "site.skepbundle!/redis:7");
         engine("beta", "other.tar");
@@ -48,14 +48,14 @@ class BundledImagesRuleTest {
     }
 
     @Test
-    void nothing_is_said_where_there_is_no_engine_that_could_have_a_bundle() {
+    void does_not_warn_if_there_are_no_engines() {
         service("web", "nginx");
 
         assertThat(said()).isEmpty();
     }
 
     @Test
-    void what_runs_is_packed_once_and_a_digest_is_refused() {
+    void deduplicates_required_images_and_rejects_digests() {
         service("a", "redis");
         service("b", "redis:latest");
         service("c", "registry.shop:5000/web:1");
@@ -65,12 +65,12 @@ class BundledImagesRuleTest {
         assertThat(needed.and(List.of("docker.io/library/redis", "extra")).names())
                 .containsExactly("extra:latest", "redis:latest", "registry.shop:5000/web:1");
         assertThatThrownBy(() -> needed.and(List.of("redis@sha256:ab")))
-                .hasMessageStartingWith("-image names its image by a digest, redis@sha256:ab, ");
+                .hasMessageStartingWith("-image references image redis@sha256:ab by digest. ");
 
         service("d", "redis@sha256:ab");
         assertThatThrownBy(() -> RequiredImages.of(resources))
                 .isInstanceOf(UserError.class)
-                .hasMessageStartingWith("service.d (main.hcl:1:1) names its image by a digest");
+                .hasMessageStartingWith("service.d (main.hcl:1:1) references image redis@sha256:ab by digest");
     }
 
     private void engine(String name, String loaded) {
@@ -89,7 +89,7 @@ class BundledImagesRuleTest {
         return BundledImagesRule.missing(new AllNew());
     }
 
-    /** A plan that makes all resources. */
+    /** A plan context in which every resource is created. */
     private final class AllNew implements PlanContext {
         @Override
         public SortedSet<Address> wanted(String kind) {

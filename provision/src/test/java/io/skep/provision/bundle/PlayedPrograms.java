@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
-/** A docker command with images for amd64 and an apt-get with docker.io, in memory. They remember how they were called. */
+/** In-memory fakes of a docker CLI that has amd64 images and an apt-get that has docker.io. They record their calls. */
 public final class PlayedPrograms {
 
     private static final int AMD64 = 62;
@@ -24,29 +24,29 @@ public final class PlayedPrograms {
     private final Set<String> missing = new TreeSet<>();
     private String platform = "linux/amd64";
 
-    /** An image that is only in its registry. */
+    /** Marks an image as missing locally, so that it must be pulled. */
     public PlayedPrograms lacks(String image) {
         missing.add(image);
         return this;
     }
 
-    /** What its images are for. */
+    /** Sets the platform of the local images. */
     public PlayedPrograms on(String other) {
         platform = other;
         return this;
     }
 
-    /** The command lines. */
+    /** Returns the command lines that were run. */
     public List<String> lines() {
         return List.copyOf(lines);
     }
 
-    /** What was told while they ran. */
+    /** Returns the progress messages. */
     public List<String> said() {
         return List.copyOf(said);
     }
 
-    /** As they are handed to whoever packs. */
+    /** Returns the fakes in the form that {@link BundleBuilder} takes. */
     public LocalPrograms programs() {
         return new LocalPrograms(this::run, said::add);
     }
@@ -83,13 +83,13 @@ public final class PlayedPrograms {
         };
     }
 
-    /** Puts an engine's package and one that it needs into a folder. */
+    /** Writes an engine package and one dependency to a directory. */
     public static void packages(Path folder) throws IOException {
         Files.writeString(folder.resolve("docker.io_20.10.24+dfsg1-1_amd64.deb"), "engine");
         Files.writeString(folder.resolve("libc6_2.36-9_amd64.deb"), "library");
     }
 
-    /** Writes an archive as Docker packs its programs, whose engine is for amd64 and does nothing. */
+    /** Writes a static binary archive that contains stub amd64 binaries. */
     public static void engine(Path file) throws IOException {
         engine(file, AMD64);
     }

@@ -38,7 +38,7 @@ class DoctorTest {
     }
 
     @Test
-    void what_a_host_does_not_tell_is_no_finding() throws Exception {
+    void reports_nothing_for_values_that_the_host_omits() throws Exception {
         assertThat(RULES.of("a", seen(""))).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class DoctorTest {
     }
 
     @Test
-    void less_of_the_same_is_a_warning_and_so_is_the_pool_that_swarms_choose() throws Exception {
+    void milder_problems_and_an_overlap_with_the_default_pool_are_warnings() throws Exception {
         HostInspection sight = seen(HEALTHY.replace("disk 20971520", "disk 1000000")
                 .replace("clock 1700000000500", "clock 1699999940500")
                 .replace("10.9.0.0/24", "10.20.4.0/24"));
@@ -72,7 +72,7 @@ class DoctorTest {
     }
 
     @Test
-    void a_file_system_that_overlay2_does_not_work_on_is_an_error_and_few_inodes_are_a_warning() throws Exception {
+    void an_unsupported_file_system_is_an_error_and_low_inodes_are_a_warning() throws Exception {
         assertThat(RULES.of("a", seen(HEALTHY + "type ext4\ninodes 1000000\nall_inodes 1310720\n")))
                 .isEmpty();
         assertThat(RULES.of("a", seen(HEALTHY + "type btrfs\ninodes 0\nall_inodes 0\n")))
@@ -80,19 +80,19 @@ class DoctorTest {
         for (String type : List.of("nfs4", "cifs", "xfs ftype=0")) {
             assertThat(RULES.grave("a", seen(HEALTHY + "type " + type + "\n")))
                     .extracting(Finding::what)
-                    .containsExactly("the engine's files would be on " + type + ", where overlay2 does not work");
+                    .containsExactly("the engine's data root would be on " + type + ", which overlay2 does not support");
         }
         assertThat(RULES.of("a", seen(HEALTHY + "inodes 900\nall_inodes 65536\n")))
                 .singleElement()
                 .satisfies(found -> {
                     assertThat(found.fatal()).isFalse();
                     assertThat(found.what()).startsWith("only 900 inodes are free");
-                    assertThat(found.remedy()).contains("a file system such as XFS makes them as needed");
+                    assertThat(found.remedy()).contains("a file system that allocates inodes dynamically, such as XFS");
                 });
     }
 
     @Test
-    void the_usual_pool_is_checked_beside_a_networks_subnet_and_not_beside_a_pool() throws Exception {
+    void checks_the_default_pool_unless_a_pool_is_configured() throws Exception {
         HostInspection sight = seen(HEALTHY);
 
         assertThat(HostChecks.of(List.of(), List.of("10.20.4.0/24")).of("a", sight))
@@ -110,7 +110,7 @@ class DoctorTest {
     }
 
     @Test
-    void a_locked_engine_a_poor_kernel_and_no_names_are_told() throws Exception {
+    void reports_a_locked_swarm_missing_kernel_modules_and_dns_failure() throws Exception {
         HostInspection sight =
                 seen(HEALTHY.replace("swarm active", "swarm locked Swarm is encrypted") + "missing ip_vs\nnames no\n");
 
@@ -119,7 +119,7 @@ class DoctorTest {
     }
 
     @Test
-    void hosts_that_differ_are_told_together() throws Exception {
+    void reports_engine_version_and_mtu_differences_between_hosts() throws Exception {
         TreeMap<String, HostInspection> both = new TreeMap<>(Map.of(
                 "a",
                 seen(HEALTHY),
@@ -130,7 +130,7 @@ class DoctorTest {
     }
 
     @Test
-    void a_port_is_open_where_what_was_sent_came_in_and_blocked_where_it_did_not() throws Exception {
+    void a_port_is_open_if_the_probe_arrives_and_blocked_otherwise() throws Exception {
         FakeHost one = new FakeHost().answers("use Socket", 0, "watching\nudp 7946 two\n");
         FakeHost two = new FakeHost().answers("use Socket", 0, "watching\ntcp 7946 10.9.0.1\n");
         one.answers("/dev/tcp/", 0, "knocking\n");
@@ -157,7 +157,7 @@ class DoctorTest {
     }
 
     @Test
-    void where_somebody_came_whom_nobody_knows_it_is_not_known() throws Exception {
+    void a_port_is_unknown_if_a_connection_comes_from_an_unknown_address() throws Exception {
         FakeHost one = new FakeHost().answers("use Socket", 0, "watching\ntcp 2377 172.30.0.1\n");
         List<Wire> wires = PortProbe.between(
                 List.of(
@@ -175,7 +175,7 @@ class DoctorTest {
     }
 
     @Test
-    void where_nobody_can_watch_it_is_not_known() throws Exception {
+    void a_port_is_unknown_if_the_receiver_cannot_run() throws Exception {
         FakeHost silent = new FakeHost().answers("use Socket", 1, "");
         List<Wire> wires = PortProbe.between(
                 List.of(
@@ -188,7 +188,7 @@ class DoctorTest {
     }
 
     @Test
-    void where_nobody_can_knock_it_is_not_known() throws Exception {
+    void a_port_is_unknown_if_the_sender_cannot_run() throws Exception {
         FakeHost watching = new FakeHost().answers("use Socket", 0, "watching\n");
         FakeHost shellless =
                 new FakeHost().answers("use Socket", 0, "watching\n").answers("/dev/tcp/", 127, "");
@@ -214,7 +214,7 @@ class DoctorTest {
     }
 
     @Test
-    void what_is_run_says_its_words_in_order() {
+    void probe_commands_pass_their_arguments_in_order() {
         assertThat(PortScripts.watch("word", 3, List.of("2377", "7946")).line())
                 .startsWith(
                         "sh -c 'if [ \"$(id -u)\" = 0 ]; then exec \"$@\"; else exec sudo -n \"$@\"; fi' sh timeout 17 perl -e")
@@ -231,7 +231,7 @@ class DoctorTest {
     }
 
     @Test
-    void clocks_within_the_look_itself_are_right() throws Exception {
+    void a_clock_reading_within_the_round_trip_has_no_skew() throws Exception {
         assertThat(seen(HEALTHY).skew()).isEqualTo(Duration.ZERO);
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The look as a shell runs it, with a client of the engine that notes what it was asked. */
+/** Runs the inspection script in a real shell, with a stub docker CLI that logs its calls. */
 class HostInspectorTest {
 
     @TempDir
@@ -26,7 +26,7 @@ class HostInspectorTest {
     }
 
     @Test
-    void an_engine_that_does_not_run_is_not_asked() throws Exception {
+    void does_not_query_a_stopped_engine() throws Exception {
         program("systemctl", "exit 3");
 
         HostInspection sight = look();
@@ -38,7 +38,7 @@ class HostInspectorTest {
     }
 
     @Test
-    void an_engine_that_runs_is_asked_once() throws Exception {
+    void queries_a_running_engine_once() throws Exception {
         program("systemctl", "[ \"$1 $3\" = 'is-active docker' ]");
 
         HostInspection sight = look();
@@ -53,14 +53,14 @@ class HostInspectorTest {
     }
 
     @Test
-    void where_no_systemd_could_start_it_an_engine_may_be_asked() throws Exception {
+    void queries_the_engine_on_a_host_without_systemd() throws Exception {
         program("systemctl", "exit 3");
 
         assertThat(look("/nowhere").engine()).isEqualTo("28.5.2");
     }
 
     @Test
-    void the_disk_is_looked_at_where_the_engine_is_to_keep_its_files_though_the_folder_is_not_there_yet()
+    void measures_the_disk_of_a_data_root_that_does_not_exist_yet()
             throws Exception {
         program("systemctl", "exit 3");
         program("df", """
@@ -95,7 +95,7 @@ class HostInspectorTest {
         return look(HostInspector.COMMAND.line(), systemd);
     }
 
-    /** The folder {@code systemd} is there where systemd is process 1. */
+    /** Runs the script with {@code systemdDirectory} as the marker directory that exists only on systemd hosts. */
     private HostInspection look(String line, String systemd) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", line.replace("/run/systemd/system", systemd));
         builder.environment().merge("PATH", root.resolve("bin").toString(), (path, own) -> own + ":" + path);

@@ -49,7 +49,7 @@ class HostPreflightTest {
     private final List<Event> events = new ArrayList<>();
 
     @Test
-    void a_plan_that_changes_neither_engines_nor_nodes_asks_no_host() throws Exception {
+    void contacts_no_host_if_the_plan_changes_no_engine_or_node() throws Exception {
         FakeHost host = host("a", "10.9.0.1", HEALTHY);
         host.silence("nobody may ask");
         is("a");
@@ -62,7 +62,7 @@ class HostPreflightTest {
     }
 
     @Test
-    void hosts_that_are_not_there_yet_or_did_not_answer_a_moment_ago_are_left_to_their_steps() throws Exception {
+    void skips_hosts_that_do_not_exist_yet_or_were_unreachable() throws Exception {
         host("made", "10.9.0.1", HEALTHY).silence("nobody may ask");
         joins("made", "worker");
         world.sees(Address.of("host", "made"), new Observed.Absent());
@@ -76,7 +76,7 @@ class HostPreflightTest {
     }
 
     @Test
-    void clocks_of_one_swarm_that_are_far_apart_are_grave_and_this_machines_own_is_not() {
+    void clock_skew_between_nodes_is_an_error_but_skew_from_the_local_clock_is_not() {
         host("a", "10.9.0.1", HEALTHY.replace("1700000000500", "1700007200500"));
         is("a");
         host("b", "10.9.0.2", HEALTHY.replace("1700000000500", "1700007200500"));
@@ -95,7 +95,7 @@ class HostPreflightTest {
     }
 
     @Test
-    void a_route_in_the_swarms_pool_is_grave_where_a_host_joins_and_not_where_it_only_gets_an_engine()
+    void a_route_that_overlaps_the_address_pool_is_an_error_only_for_a_joining_host()
             throws Exception {
         wanted.put(
                 Address.of("swarm", "cluster"),
@@ -110,15 +110,15 @@ class HostPreflightTest {
         assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
         assertThat(graveWords())
                 .containsExactly("a: its route to 10.9.0.0/24 overlaps 10.9.0.0/16, which overlays get addresses from");
-        assertThat(lines).noneMatch(line -> line.startsWith("Trying"));
+        assertThat(lines).noneMatch(line -> line.startsWith("Testing"));
     }
 
     @Test
-    void a_disk_is_judged_where_the_engine_is_to_keep_its_files() throws Exception {
+    void checks_disk_space_at_the_configured_data_root() throws Exception {
         host("a", "10.9.0.1", HEALTHY.replace("20971520", "1000")).answers("sh /data", 0, HEALTHY);
         installs("a");
         assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
-        assertThat(graveWords()).containsExactly("a: only 0 MB are free where the engine keeps its files");
+        assertThat(graveWords()).containsExactly("a: only 0 MB of disk space is free in the engine's data root");
 
         wanted.put(
                 Address.of("engine", "a"), resource("engine.a", Entries.NONE.with("data_root", Values.text("/data"))));
@@ -127,7 +127,7 @@ class HostPreflightTest {
     }
 
     @Test
-    void a_system_without_packages_is_grave_and_so_are_servers_of_packages_that_have_no_address() {
+    void an_unsupported_system_and_unresolvable_package_servers_are_errors() {
         host("a", "10.9.0.1", HEALTHY).answers(HostFacts.READING, 0, "system=plan9\nversion=4\n");
         installs("a");
         host("b", "10.9.0.2", HEALTHY).answers("indextargets", 0, "deb.example.org security.example.org\n");
@@ -136,13 +136,12 @@ class HostPreflightTest {
         assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class).hasMessageContaining("the 2 reasons");
         assertThat(graveWords())
                 .containsExactly(
-                        "a: Docker Engine can be installed on Debian, Ubuntu, RHEL and its kin, Fedora, Amazon Linux, SUSE, Alpine and Arch; this is plan9 4 with an unknown"
-                                + " init and no known package tool",
-                        "b: it finds none of the servers that packages come from: deb.example.org, security.example.org");
+                        "a: skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, SUSE, Alpine and Arch;" + " this host runs plan9 4 with an unknown init system and no known package manager",
+                        "b: cannot resolve any package server: deb.example.org, security.example.org");
     }
 
     @Test
-    void only_ports_of_hosts_that_join_are_judged_and_only_where_their_addresses_are_certain() {
+    void probes_only_the_ports_of_joining_hosts_with_known_addresses() {
         String knocks = "/dev/tcp/";
         host("a", "10.9.0.1", HEALTHY + "node 10.9.0.1\naddress 10.9.0.1/24\n")
                 .answers("use Socket", 0, "watching\nudp 7946 b\nudp 4789 b\ntcp 2377 10.9.0.2\ntcp 7946 10.9.0.2\n")
@@ -158,17 +157,17 @@ class HostPreflightTest {
         joins("translated", "worker");
 
         assertThatThrownBy(this::preflight).isInstanceOf(PreflightFailure.class);
-        assertThat(graveWords()).containsExactly("b: 4789/udp is not reached from a");
+        assertThat(graveWords()).containsExactly("b: 4789/udp is unreachable from a");
         assertThat(lines)
                 .containsExactly(
                         "Looking over before anything is changed: b, translated",
-                        "Trying ports between 2 of the 3 hosts (skep doctor tries all): 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
+                        "Testing ports between 2 of 3 hosts (`skep doctor` tests all of them): 2377/tcp, 7946/tcp, 7946/udp, 4789/udp");
         assertThat(events).filteredOn(Event.LookStarted.class::isInstance).hasSize(3);
         assertThat(events).filteredOn(Event.LookEnded.class::isInstance).hasSize(3);
     }
 
     @Test
-    void ports_that_nodes_have_at_other_addresses_are_not_tried() {
+    void skips_ports_that_nodes_serve_on_other_addresses() {
         wanted.put(
                 Address.of("node", "a"),
                 resource(
@@ -190,7 +189,7 @@ class HostPreflightTest {
                 .toList();
     }
 
-    /** A host that is there, without an engine. */
+    /** Adds an existing host that has no engine. */
     private FakeHost host(String name, String address, String sight) {
         FakeHost host = new FakeHost().answers("echo \"clock", 0, sight).answers(HostFacts.READING, 0, DEBIAN);
         world.host(name, host);

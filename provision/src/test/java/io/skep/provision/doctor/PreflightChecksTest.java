@@ -19,15 +19,15 @@ class PreflightChecksTest {
     private static final Address HOST = Address.of("host", "a");
 
     @Test
-    void a_file_system_is_grave_only_for_a_storage_driver_that_does_not_work_on_it() {
+    void a_file_system_is_an_error_only_if_the_storage_driver_does_not_support_it() {
         assertThat(found(Entries.NONE))
                 .extracting(Finding::what)
-                .containsExactly("the engine's files would be on nfs4, where overlay2 does not work");
+                .containsExactly("the engine's data root would be on nfs4, which overlay2 does not support");
         assertThat(found(storage("overlay2"))).hasSize(1).allMatch(Finding::fatal);
         assertThat(found(storage("vfs"))).isEmpty();
     }
 
-    /** What is said of a host that gets its first engine, with its files on NFS. */
+    /** Returns the findings for a host that gets its first engine, with the data root on NFS. */
     private static List<Finding> found(Entries engine) {
         Address address = HOST.as("engine");
         Resource resource = new Resource(address, engine, new TreeSet<>(), "main.hcl:1:1");

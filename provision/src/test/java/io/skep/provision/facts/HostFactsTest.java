@@ -27,7 +27,7 @@ class HostFactsTest {
             """;
 
     @Test
-    void all_facts_are_read_with_one_command_that_changes_nothing() throws Exception {
+    void reads_all_facts_with_one_read_only_command() throws Exception {
         FakeHost host = new FakeHost().answers("os-release", 0, DEBIAN);
 
         HostFacts facts = HostFacts.of(host);
@@ -52,7 +52,7 @@ class HostFactsTest {
     }
 
     @Test
-    void facts_are_read_once_until_something_changes_them() throws Exception {
+    void caches_facts_until_they_are_invalidated() throws Exception {
         AtomicInteger readings = new AtomicInteger();
         FakeHost host = new FakeHost()
                 .answers(
@@ -71,7 +71,7 @@ class HostFactsTest {
     }
 
     @Test
-    void each_host_has_facts_of_its_own() throws Exception {
+    void caches_facts_separately_for_each_host() throws Exception {
         FakeHost old = new FakeHost().answers("os-release", 0, DEBIAN);
         FakeHost other = new FakeHost().answers("os-release", 0, DEBIAN.replace("version=12", "version=13"));
 
@@ -80,7 +80,7 @@ class HostFactsTest {
     }
 
     @Test
-    void a_failed_reading_is_not_kept() throws Exception {
+    void does_not_cache_a_failed_read() throws Exception {
         FakeHost host = new FakeHost().answers("os-release", 2, "");
         assertThatThrownBy(() -> HostFacts.of(host)).isInstanceOf(RemoteException.class);
 
@@ -89,7 +89,7 @@ class HostFactsTest {
     }
 
     @Test
-    void what_a_host_does_not_tell_is_empty_and_never_a_guess() {
+    void leaves_unreported_facts_empty() {
         HostFacts facts = FactsReader.parse("system=\nversion=\ncgroups=1\nmemory=\nnoise\n=odd\n");
 
         assertThat(facts).isEqualTo(new HostFacts("", "", "", "", "", 1, "", "", 0, 0, false, false));
@@ -98,7 +98,7 @@ class HostFactsTest {
     }
 
     @Test
-    void the_command_asks_where_each_fact_is_kept() {
+    void the_command_reads_the_source_of_each_fact() {
         assertThat(FactsReader.COMMAND.line())
                 .startsWith("sh -c '")
                 .contains(
@@ -111,11 +111,11 @@ class HostFactsTest {
     }
 
     @Test
-    void a_failed_reading_is_an_error() {
+    void throws_if_the_command_fails() {
         FakeHost host = new FakeHost().answers("os-release", 2, "");
 
         assertThatThrownBy(() -> HostFacts.of(host))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("cannot tell what kind of system");
+                .hasMessageContaining("cannot detect the host's operating system");
     }
 }

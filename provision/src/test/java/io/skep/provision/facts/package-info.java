@@ -1,4 +1,4 @@
-/** Tests of what is read of a host. */
+/** Tests for collecting host facts. */
 @NullMarked
 package io.skep.provision.facts;
 

@@ -15,14 +15,16 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container that is a host: systemd is its first process, an engine can run in it. It gets every capability this machine may give,
- * one by one, as asking for all of them by privileged mode fails where one is missing. Its image is a local one, never pulled.
+ * A container that acts as a host: it runs systemd as process 1 and can run a nested engine. It gets each capability
+ * that this machine can grant individually, because privileged mode fails if any capability is unavailable. Its image
+ * is local and is never pulled.
  */
 final class HostContainer extends GenericContainer<HostContainer> {
 
     /**
-     * systemd wants the cpu and cpuacct hierarchies joined; where the machine has them apart they are mounted first. Images of the
-     * lab have no SSH host keys: the lab driver gives each host its own, and here it makes them.
+     * The entry point. systemd tries to co-mount the cpu and cpuacct hierarchies, so they are mounted first in case
+     * this machine has them separate. It also generates SSH host keys, which lab images omit because the lab driver
+     * supplies them for each host.
      */
     private static final String INIT =
             "m() { mkdir -p /sys/fs/cgroup/$1; mount -t cgroup -o $1 cgroup /sys/fs/cgroup/$1"
@@ -37,12 +39,12 @@ final class HostContainer extends GenericContainer<HostContainer> {
         withCreateContainerCmdModifier(command -> shape(command, hostname));
     }
 
-    /** The image that {@code ./dev test} prepares. */
+    /** Returns the image that {@code ./dev test} prepares. */
     static String image() {
         String image = System.getProperty("skep.host.image", "");
         if (image.isEmpty()) {
             throw new IllegalStateException(
-                    "no image for test hosts: the system property skep.host.image is not set; ./dev test prepares it");
+                    "No image for test hosts: the system property skep.host.image is not set. Run `./dev test`.");
         }
         return image;
     }
@@ -56,7 +58,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
                         .iterator()
                         .next()
                         .getIpAddress(),
-                "the engine gave the container no address");
+                "the container has no IP address");
     }
 
     private static void shape(CreateContainerCmd command, String hostname) {
@@ -91,7 +93,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
         }
     }
 
-    /** What the docker command makes of {@code --security-opt systempaths=unconfined}, which the library has no word for. */
+    /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java has no API for. */
     private static final class Unmasked extends HostConfig {
         private static final long serialVersionUID = 1L;
 

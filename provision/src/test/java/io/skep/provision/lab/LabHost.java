@@ -12,12 +12,16 @@ import java.util.Optional;
 import org.testcontainers.containers.Container;
 
 /**
- * A host made for a test: a container that runs systemd and sshd, with users root and admin (who may use sudo), and a nested engine's
- * folder on a volume. Removed with everything in it when closed. Needs a Docker Engine and the image that {@code ./dev test} makes.
+ * A disposable test host: a container that runs systemd and sshd, with the users root and admin (who can use sudo), and
+ * a volume for a nested engine's data. Closing it removes the container and its data. Requires a Docker Engine and the
+ * image that {@code ./dev test} builds.
  */
 public final class LabHost implements AutoCloseable {
 
-    /** Where scripts start services, the SSH server is among the last. */
+    /**
+     * Waits for systemd to respond. On hosts with init scripts it waits for sshd, which is among the last services to
+     * start.
+     */
     private static final String INIT_ANSWERS = "for i in $(seq 300); do systemctl show >/dev/null 2>&1 && exit;"
             + " pidof sshd >/dev/null && exit; sleep 0.1; done; systemctl show";
 
@@ -34,12 +38,15 @@ public final class LabHost implements AutoCloseable {
         this.keys = keys;
     }
 
-    /** Starts a host whose systemd takes orders; its SSH server may need a second to answer. Key files are made in {@code keys}. */
+    /**
+     * Starts a host and waits until systemd responds. The SSH server may need another second. Key files are created in
+     * {@code keyDirectory}.
+     */
     public static LabHost start(String name, Path keys) {
         return start(HostContainer.image(), name, keys);
     }
 
-    /** The same of another image than the usual one; its services may be started by scripts. */
+    /** Starts a host from a specific image, which may use init scripts instead of systemd. */
     public static LabHost start(String image, String name, Path keys) {
         HostContainer container = new HostContainer(image, name);
         container.start();
@@ -54,7 +61,7 @@ public final class LabHost implements AutoCloseable {
         return host;
     }
 
-    /** Runs a shell line in the host, past SSH. */
+    /** Runs a shell command on the host with {@code docker exec}, bypassing SSH. */
     public String inside(String line) {
         try {
             Container.ExecResult result = container.execInContainer("sh", "-c", line);
@@ -69,29 +76,29 @@ public final class LabHost implements AutoCloseable {
         }
     }
 
-    /** Puts a file of this machine there, past SSH. */
+    /** Copies a local file to the host, bypassing SSH. */
     public void copy(Path file, String path) {
         Local.run(List.of("docker", "cp", file.toString(), container.getContainerId() + ":" + path));
     }
 
-    /** Shuts it down and starts it again; it may have another address then. */
+    /** Restarts the host. Its address may change. */
     public void reboot() {
         Local.run(List.of("docker", "restart", "-t", "60", container.getContainerId()));
         inside(INIT_ANSWERS);
     }
 
-    /** The host's address. */
+    /** Returns the host's IP address. */
     public String address() {
         return container.address();
     }
 
-    /** The host's public key of a type, as a line; waits until the host has made it. */
+    /** Returns the public host key of the given type as one line, waiting until the host has generated it. */
     public String hostKey(String type) {
         return inside("for i in $(seq 100); do [ -s /etc/ssh/ssh_host_" + type + "_key.pub ] && break; sleep 0.1; done;"
                 + " cut -d' ' -f1,2 /etc/ssh/ssh_host_" + type + "_key.pub");
     }
 
-    /** Makes a key with the given options of ssh-keygen that may log in as root and admin. */
+    /** Generates a key with the given ssh-keygen options and authorizes it for root and admin. */
     public Path allowedKey(String name, String... options) throws IOException {
         Path key = newKey(name, options);
         String line = Files.readString(Path.of(key + ".pub")).strip();
@@ -99,7 +106,7 @@ public final class LabHost implements AutoCloseable {
         return key;
     }
 
-    /** Makes a key that may not log in. */
+    /** Generates a key without authorizing it. */
     public Path newKey(String name, String... options) {
         Path key = keys.resolve(name);
         List<String> words = new ArrayList<>(List.of("ssh-keygen", "-q", "-C", name, "-f", key.toString()));
@@ -111,7 +118,7 @@ public final class LabHost implements AutoCloseable {
         return key;
     }
 
-    /** How to reach the host as a user with a key, its host key known. */
+    /** Returns an SSH endpoint for the user and key, with the host key pinned. */
     public Endpoint endpoint(String user, Path key) {
         HostTrust trust = new HostTrust.PublicKey(hostKey("ed25519"));
         return new Endpoint(address(), 22, user, Optional.of(key), trust);

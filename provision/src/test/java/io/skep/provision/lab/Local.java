@@ -5,17 +5,17 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs a program of this machine to its end. */
+/** Runs local commands to completion in tests. */
 public final class Local {
 
     private Local() {}
 
-    /** What it printed; fails when it does. */
+    /** Runs a command and returns its output. Throws if the command fails. */
     public static String run(String... words) {
         return run(List.of(words));
     }
 
-    /** What it printed; fails when it does. */
+    /** Runs a command and returns its output. Throws if the command fails. */
     public static String run(List<String> words) {
         try {
             Process process =

@@ -1,4 +1,4 @@
-/** Real hosts for tests: containers with systemd and an SSH server on the Docker Engine of this machine. */
+/** Real hosts for tests: containers that run systemd and an SSH server on the local Docker Engine. */
 @NullMarked
 package io.skep.provision.lab;
 

@@ -13,7 +13,7 @@ class SimulatedComputerTest {
     private final SimulatedComputer computer = new SimulatedComputer("ubuntu-24.04", () -> "inactive");
 
     @Test
-    void its_facts_are_those_of_its_image() {
+    void reports_the_facts_of_its_image() {
         String printed = computer.answer(HostFacts.READING).orElseThrow().out();
 
         assertThat(HostFacts.parse(printed).shown()).isEqualTo("ubuntu 24.04");
@@ -21,12 +21,12 @@ class SimulatedComputerTest {
     }
 
     @Test
-    void a_command_that_this_room_does_not_send_is_not_understood() {
+    void does_not_recognize_a_command_from_outside_the_module() {
         assertThat(computer.answer(Command.changing("rm", "-rf", "/"))).isEmpty();
     }
 
     @Test
-    void it_is_the_same_again_when_it_is_read_back() {
+    void survives_a_serialization_round_trip() {
         computer.write("/etc/x", "ä\n".getBytes(StandardCharsets.UTF_8));
         computer.leave("step-1", new CommandResult(3, "out", ""));
         SimulatedComputer again = new SimulatedComputer("ubuntu-24.04", () -> "inactive");

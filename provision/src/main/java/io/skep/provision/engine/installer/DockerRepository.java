@@ -6,15 +6,15 @@ import io.skep.provision.engine.spec.EngineSource;
 import java.util.Locale;
 
 /**
- * Docker's repository of packages as an engine's spec names it, whatever the kind of packages.
+ * Docker's package repository as configured in an engine's spec, independent of the package format.
  *
- * @param channel the part of it: {@code stable}, {@code test}
- * @param mirror the address of a mirror for the host's system; empty for Docker's own server
- * @param fingerprint of the one key that may sign the mirror, 40 digits; empty for Docker's own server
+ * @param channel the release channel, {@code stable} or {@code test}
+ * @param mirror the URL of a mirror for the host's operating system; empty for Docker's own server
+ * @param fingerprint the 40-digit fingerprint of the only key that may sign the mirror; empty for Docker's own server
  */
 public record DockerRepository(String channel, String mirror, String fingerprint) {
 
-    /** Where nothing is written of it. */
+    /** The repository that is used when none is configured. */
     public static final DockerRepository USUAL = new DockerRepository("stable", "", "");
 
     private static final String SERVER = "https://download.docker.com/linux/";
@@ -24,7 +24,7 @@ public record DockerRepository(String channel, String mirror, String fingerprint
         fingerprint = fingerprint.replace(" ", "").toUpperCase(Locale.ROOT);
     }
 
-    /** The one of a spec whose values are all known. */
+    /** Reads the repository from a spec whose values are all known. */
     public static DockerRepository of(Entries spec) {
         Entries written = Values.entriesOf(spec, EngineSource.REPOSITORY);
         return new DockerRepository(
@@ -33,17 +33,20 @@ public record DockerRepository(String channel, String mirror, String fingerprint
                 Values.textOf(written, EngineSource.FINGERPRINT).orElse(""));
     }
 
-    /** Where it is, for a system that has a folder of that name on Docker's server. */
+    /** Returns the repository URL, given the operating system's directory name on Docker's server. */
     public String url(String folder) {
         return mirror.isEmpty() ? SERVER + folder : mirror;
     }
 
-    /** The key that may sign it, where Docker signs with {@code dockers}. */
+    /**
+     * Returns the fingerprint of the trusted signing key: the mirror's if there is a mirror, otherwise {@code
+     * dockerFingerprint}.
+     */
     public String key(String dockers) {
         return mirror.isEmpty() ? dockers : fingerprint;
     }
 
-    /** Where its packages come from, for people. */
+    /** Describes the package source for messages. */
     public String shown() {
         return mirror.isEmpty() ? "Docker's own packages" : "the packages at " + mirror;
     }

@@ -9,102 +9,120 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Puts one family of engine packages on one family of systems. Commands and what their output means, no act: steps run the commands. Used by
- * several threads.
+ * Installs one family of engine packages on one family of operating systems. An installer only builds commands and
+ * parses their output; steps run the commands. Implementations must be thread-safe.
  */
 public interface EngineInstaller {
 
-    /** Whether it is for such a host. */
+    /** Returns whether this installer supports the host. */
     boolean fits(HostFacts facts);
 
-    /** Where its packages come from, for people: {@code Debian's own packages}. */
+    /** Describes the package source for messages, for example {@code Debian's own packages}. */
     String source();
 
     /**
-     * Reads the names of the servers that its packages would come from, where the host finds the address of none of them; prints nothing where they
-     * may come from elsewhere as well.
+     * Returns a read-only command that prints the names of the package servers if the host can resolve none of them. It
+     * prints nothing if the packages could also come from somewhere else.
      */
     Command lost();
 
     /**
-     * Long: waits until nothing else installs there, and makes the lists of packages fresh.
+     * Returns a long-running command that waits for other package operations to finish and updates the package indexes.
      *
-     * @param anew whether lists that are young are fetched too
+     * @param anew whether to update indexes that are still recent
      */
     Command prepare(HostFacts facts, boolean anew);
 
     /**
-     * Whether {@link #prepare} may find more another time: then what fails is tried once more with everything fetched anew. A file that is known by
-     * its sum is what it is, and is tried once.
+     * Returns whether running {@link #prepare} again can find more packages. If so, a failed installation is retried
+     * once after a forced update. A file that is pinned by its checksum cannot change, so it is tried only once.
      */
     default boolean renewable() {
         return true;
     }
 
-    /** Reads which versions there are to install. */
+    /** Returns a read-only command that lists the available versions. */
     Command offer();
 
-    /** The versions that {@link #offer} printed, newest first. */
+    /** Parses the output of {@link #offer} into versions, newest first. */
     List<String> versions(String printed);
 
-    /** Whether a version is one that was asked for, in whole, by its beginning or as a range; its epoch may be left out. */
+    /**
+     * Returns whether a version satisfies the requested one, which can be an exact version, a prefix or a range. The
+     * epoch may be omitted.
+     */
     default boolean fits(String wanted, String version) {
         return EngineVersion.packaged(wanted, version);
     }
 
     /**
-     * The other sources whose engine these packages can take the place of, images, containers and volumes kept: {@link #install} then takes the
-     * others away.
+     * Returns the other sources whose engine this installer can replace while keeping images, containers and volumes.
+     * {@link #install} removes their packages.
      */
     default Set<EngineSource> replaces() {
         return Set.of();
     }
 
-    /** The versions of that print which a host can be taken back to. */
+    /** Parses the output of {@link #offer} into the versions that a host can be rolled back to. */
     default List<String> former(String printed) {
         return versions(printed);
     }
 
-    /** A file of this machine that must be on the host before {@link #prepare}. */
+    /** Returns the local file that must be uploaded to the host before {@link #prepare}, if any. */
     default Optional<UploadedFile> brings() {
         return Optional.empty();
     }
 
     /**
-     * Long: installs the engine and keeps it from being upgraded by anybody else.
+     * Returns a long-running command that installs the engine and holds it at that version.
      *
-     * @param version one of {@link #versions}; empty for the one the host would take by itself
-     * @param printed what {@link #offer} printed
+     * @param version one of {@link #versions}, or empty for the package manager's default
+     * @param printed the output of {@link #offer}
      */
     Command install(Optional<String> version, String printed);
 
-    /** Long: downloads what {@link #install} needs and installs nothing; empty if the installer cannot separate the two. */
+    /**
+     * Returns a long-running command that only downloads what {@link #install} needs, or empty if the installer cannot
+     * separate the two.
+     */
     default Optional<Command> download(Optional<String> version, String printed) {
         return Optional.empty();
     }
 
-    /** Long, after {@link #prepare}: installs what an engine needs besides to run as a user; empty where it has no package for that. */
+    /**
+     * Returns a long-running command that installs the extra packages for rootless mode, or empty if there are none. It
+     * must run after {@link #prepare}.
+     */
     default Optional<Command> rootless() {
         return Optional.empty();
     }
 
-    /** Reads whether the engine that is there came from these packages: succeeds if so. */
+    /** Returns a read-only command that succeeds if the installed engine came from this source. */
     Command came();
 
-    /** The same, and that it is the very one which would be installed where there is but one. */
+    /**
+     * Returns a command like {@link #came}. For a source that provides a single build, it also requires that exactly
+     * this build is installed.
+     */
     default Command current() {
         return came();
     }
 
-    /** Lets the engine be upgraded by others again; the packages stay. */
+    /** Returns a command that releases the version hold. The packages stay installed. */
     Command release();
 
-    /** Long: after {@link #release}, removes the engine and where it came from, never its data; empty where it is not known what it brought. */
+    /**
+     * Returns a long-running command that removes the engine and its package source, but never its data. It must run
+     * after {@link #release}. Empty if the installer does not know which files were installed.
+     */
     default Optional<Command> uninstall() {
         return Optional.empty();
     }
 
-    /** Long: upgrades all packages of the system that are not held; empty where the engine could not be kept out of that. */
+    /**
+     * Returns a long-running command that upgrades all system packages that are not held, or empty if the engine cannot
+     * be excluded from the upgrade.
+     */
     default Optional<Command> patch(HostFacts facts) {
         return Optional.empty();
     }

@@ -6,15 +6,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A file that an installer needs on the host, known by its content.
+ * A file that an installer needs on the host, pinned by its checksum.
  *
- * @param location an address the host fetches it from, or a file of this machine
- * @param fetched whether it is an address
- * @param sha256 of it, 64 digits; any other is refused
+ * @param location a URL that the host downloads, or the path of a local file
+ * @param fetched whether {@code location} is a URL
+ * @param sha256 the expected checksum, as 64 hex digits; a file with any other checksum is rejected
  */
 public record InstallerFile(String location, boolean fetched, String sha256) {
 
-    /** The shell function that ends a script with a reason for people. */
+    /** Defines the shell function {@code refuse}, which prints an error message and exits the script. */
     public static final String REFUSE = """
             refuse() {
               echo "E: $1"
@@ -26,12 +26,12 @@ public record InstallerFile(String location, boolean fetched, String sha256) {
         sha256 = sha256.toLowerCase(Locale.ROOT);
     }
 
-    /** What is to be copied from this machine: nothing where the host fetches it. */
+    /** Returns the file to upload, or empty if the host downloads it. */
     public Optional<UploadedFile> brought(String there, Command known) {
         return fetched ? Optional.empty() : Optional.of(new UploadedFile(location, sha256, there, known));
     }
 
-    /** The part of a script after which the file is there, and is the one that is asked for. */
+    /** Returns a script fragment that ensures that the file is on the host and has the expected checksum. */
     public String arriving(String there) {
         return """
                 packed=%1$s
@@ -46,7 +46,7 @@ public record InstallerFile(String location, boolean fetched, String sha256) {
                 """.formatted(there, fetched ? fetching(location) : "", Command.quoted(List.of(location)), sha256);
     }
 
-    /** The part of a script that fetches an address into the file {@code $packed}, whole or not at all. */
+    /** Returns a script fragment that downloads a URL to the file {@code $packed} atomically. */
     public static String fetching(String location) {
         return """
                 echo "fetching "%1$s

@@ -4,12 +4,15 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.facts.HostFacts;
 import java.time.Duration;
 
-/** What the scripts of installers have in common, whatever their tool. */
+/** Script fragments shared by the installers for all package managers. */
 public final class PackageScript {
 
     private static final Duration LIMIT = Duration.ofMinutes(40);
 
-    /** Names are asked for only where nothing but a server can have the packages: no proxy, no medium and no folder. */
+    /**
+     * Checks DNS only if the packages must come from a server, and not through a proxy or from removable media or a
+     * directory.
+     */
     private static final String LOST = """
             [ -z "$http_proxy$https_proxy$HTTP_PROXY$HTTPS_PROXY" ] || exit 0
             lines=$(cat FILES 2> /dev/null | grep -v '^[[:space:]]*#')
@@ -23,20 +26,21 @@ public final class PackageScript {
 
     private PackageScript() {}
 
-    /** A script that installs; it has forty minutes. */
+    /** Returns a command that runs an installation script with a 40-minute timeout. */
     public static Command of(String script) {
         return Command.changing("sh", "-c", script).within(LIMIT);
     }
 
-    /** The line that waits until a fresh machine is set up; nothing where there is no cloud-init. */
+    /** Returns script lines that wait for cloud-init to finish, or an empty string if the host has no cloud-init. */
     public static String settled(HostFacts facts) {
         return facts.cloudInit() ? "echo 'waiting for cloud-init'\ncloud-init status --wait > /dev/null\n" : "";
     }
 
     /**
-     * Reads the names of the servers that files name, where the host finds the address of none of them.
+     * Returns a read-only command that prints the servers named in repository files if the host can resolve none of
+     * them.
      *
-     * @param files as the shell finds them: {@code /etc/yum.repos.d/*.repo}
+     * @param files shell glob patterns, such as {@code /etc/yum.repos.d/*.repo}
      */
     public static Command lost(String files) {
         return Command.reading("sh", "-c", LOST.replace("FILES", files)).within(Duration.ofSeconds(40));

@@ -7,12 +7,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The order of one package's versions, for installers whose tools print them in no order that is promised: numbers by their value, letters by the
- * alphabet, and what follows a tilde, as rpm has it, or is a candidate, as apk writes it, before everything.
+ * Orders the versions of a package, for package managers that do not guarantee an order. Numbers are compared by value
+ * and letters alphabetically. A pre-release suffix (a tilde for rpm; {@code _alpha}, {@code _beta}, {@code _pre} or
+ * {@code _rc} for apk) sorts before everything else.
  */
 public final class PackageVersion {
 
-    /** The newest first. */
+    /** Orders versions from newest to oldest. */
     public static final Comparator<String> NEWEST_FIRST = ((Comparator<String>) PackageVersion::compare).reversed();
 
     private static final Pattern PART = Pattern.compile("~|_(?=alpha|beta|pre|rc)|\\d+|[A-Za-z]+");

@@ -10,18 +10,21 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A file of this machine that an installer needs on the host.
+ * A local file that must be uploaded to the host for an installer.
  *
- * @param file relative to the topology's folder, or absolute
- * @param sha256 it must have
- * @param there where it belongs on the host
- * @param known reads whether the host has no need of it any more: succeeds if so
+ * @param file the local path, absolute or relative to the topology's directory
+ * @param sha256 the expected checksum
+ * @param there the destination path on the host
+ * @param known a read-only command that succeeds if the host no longer needs the file
  */
 public record UploadedFile(String file, String sha256, String there, Command known) {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** Copies it, unless the host has no need of it or has it already. Nothing is sent that is not what was asked for. */
+    /**
+     * Uploads the file unless the host already has it or no longer needs it. A file with the wrong checksum is never
+     * sent.
+     */
     public void bring(EngineHost host) throws RemoteException, InterruptedException {
         if (host.connection().look(known).ok() || arrived(host, there, sha256)) {
             return;
@@ -30,8 +33,7 @@ public record UploadedFile(String file, String sha256, String there, Command kno
             local.check();
             String found = FileDigest.of(local.path()).sha256();
             if (!found.equals(sha256)) {
-                throw new UserError(host.name() + ": " + file + " is not the file that is asked for: its SHA-256 is "
-                        + found + ", not " + sha256);
+                throw new UserError(host.name() + ": checksum mismatch for " + file + ": its SHA-256 is " + found + ", expected " + sha256);
             }
             host.world().say("copying " + local.name());
             host.connection().upload(local.path(), there);
@@ -42,7 +44,10 @@ public record UploadedFile(String file, String sha256, String there, Command kno
         }
     }
 
-    /** Whether a file was brought whole by an earlier run, which was broken off before it was used. */
+    /**
+     * Returns whether the host already has the complete file, left by an earlier run that was interrupted before using
+     * it.
+     */
     public static boolean arrived(EngineHost host, String there, String sha256) throws RemoteException, InterruptedException {
         Command sum = Command.reading("sha256sum", there).within(LIMIT);
         return host.connection().look(sum).out().startsWith(sha256);

@@ -1,4 +1,6 @@
-/** The interface of engine installers and what they share. Each installer is a package below this one. */
+/**
+ * The {@code EngineInstaller} interface and the code that its implementations share. Each installer is in a subpackage.
+ */
 @NullMarked
 package io.skep.provision.engine.installer;
 

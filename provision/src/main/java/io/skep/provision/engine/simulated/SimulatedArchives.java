@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Archives, brought packages and scripts on a simulated computer: each is there, and installs whatever version is asked for. */
+/**
+ * Simulates installation from binary archives, offline packages and scripts. The files are always present and install
+ * whichever version is requested.
+ */
 final class SimulatedArchives {
 
     private static final String FOLDER = "(" + BinaryArchive.ALL + "/\\p{XDigit}+)";
@@ -26,7 +29,10 @@ final class SimulatedArchives {
 
     private SimulatedArchives() {}
 
-    /** Empty for a command that is about neither. The origin of an engine from an archive is its folder. */
+    /**
+     * Returns the response to a command from one of these installers, or empty for any other command. The origin of an
+     * engine installed from an archive is the archive's directory.
+     */
     static Optional<Answer> answer(String line, String origin) {
         if (line.contains(BinaryArchive.ALL)) {
             return Optional.of(archive(line, origin));

@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How a simulated engine answers the commands that check settings. Its host is tidy: no flags, no masked units, an ordinary daemon.json. */
+/**
+ * Simulates the responses to the commands that validate engine settings. The simulated host has a standard setup: no
+ * dockerd flags, no masked units and a regular daemon.json.
+ */
 final class SimulatedChecks {
 
     private static final CommandResult DONE = new CommandResult(0, "", "");
@@ -24,9 +27,9 @@ final class SimulatedChecks {
     private SimulatedChecks() {}
 
     /**
-     * Empty for any other command.
+     * Returns the response to a validation command, or empty for any other command.
      *
-     * @param daemon the settings of the running engine; empty if it does not run
+     * @param daemon supplies the settings of the running engine, or empty if it is not running
      */
     static Optional<CommandResult> answer(Command command, Supplier<Optional<ObjectNode>> daemon) {
         String line = command.line();

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A computer's engine in a simulated world: its packages, its service and its files, moved by the very commands that the
- * steps of this package send. Guarded by the computer it is on.
+ * Simulates the packages, service and files of a Docker Engine. It is driven by the same commands that the engine steps
+ * send to a real host. Not thread-safe: the owning {@code SimulatedComputer} synchronizes access.
  */
 public final class SimulatedEngine {
 
@@ -49,10 +49,10 @@ public final class SimulatedEngine {
     private String origin = "";
 
     /**
-     * No engine yet.
+     * Creates a simulation in which no engine is installed yet.
      *
-     * @param files of the computer, by path
-     * @param swarm the state of the engine in its swarm: {@code inactive}, {@code active}
+     * @param files the host's files, by path
+     * @param swarm supplies the engine's swarm state, such as {@code inactive} or {@code active}
      */
     public SimulatedEngine(SortedMap<String, String> files, HostFacts facts, Supplier<String> swarm) {
         this.files = files;
@@ -60,33 +60,33 @@ public final class SimulatedEngine {
         this.swarm = swarm;
     }
 
-    /** Whether it answers on its socket. */
+    /** Returns whether the engine responds on its socket. */
     public boolean runs() {
         return !running.isEmpty();
     }
 
-    /** The daemon exits, as after a crash. */
+    /** Stops the daemon, as if it had crashed. */
     public void stop() {
         running = "";
     }
 
-    /** Its version where it answers; empty where it does not. */
+    /** Returns the running version, or an empty string if the engine is not running. */
     public String version() {
         return running;
     }
 
-    /** Its state in its swarm. */
+    /** Returns the engine's swarm state. */
     public String swarm() {
         return swarm.get();
     }
 
-    /** The computer starts again, and the engine with it. */
+    /** Simulates a reboot of the host, which also restarts the engine. */
     public void rebooted() {
         running = binary;
         opened = files.getOrDefault(TlsFiles.SOCKET, "");
     }
 
-    /** Does what one of this room's commands does; empty for a command it does not know. */
+    /** Executes an engine command, or returns empty if the command is not recognized. */
     public Optional<CommandResult> answer(Command command) {
         return files(command)
                 .or(() -> SimulatedChecks.answer(command, () -> daemon().filter(_ -> runs())))
@@ -197,7 +197,7 @@ public final class SimulatedEngine {
         return told.toString();
     }
 
-    /** As Debian's packages do: an engine that runs goes on running as it was. */
+    /** Executes a package command. As with Debian's packages, an upgrade does not restart a running engine. */
     private Optional<CommandResult> packages(Command command) {
         return SimulatedPackages.on(facts).answer(command, origin).map(answer -> {
             answer.installs().ifPresent(installed -> {
@@ -221,7 +221,7 @@ public final class SimulatedEngine {
         return loading.find() ? Optional.of(loaded(loading.group(1))) : Optional.empty();
     }
 
-    /** An archive is kept as its list of images, a line each: identifier, tag. */
+    /** Loads a simulated archive, which is stored as one line for each image: its ID and its tag. */
     private CommandResult loaded(String path) {
         String archive = files.remove(path);
         if (archive == null || !runs()) {
@@ -231,7 +231,7 @@ public final class SimulatedEngine {
         return DONE;
     }
 
-    /** What is kept of it, as one JSON object. */
+    /** Serializes the engine's state to a JSON object. */
     public ObjectNode document() {
         ObjectNode document = JsonValues.empty()
                 .put("binary", binary)
@@ -243,7 +243,7 @@ public final class SimulatedEngine {
         return document;
     }
 
-    /** Is again what it was when that document was made. */
+    /** Restores the state that {@link #document} serialized. */
     public void read(ObjectNode document) {
         binary = document.path("binary").asString("");
         running = document.path("running").asString("");
@@ -253,7 +253,7 @@ public final class SimulatedEngine {
         kept = document.has("kept") ? Optional.of(texts(document, "kept")) : Optional.empty();
     }
 
-    /** A map of texts in a document. */
+    /** Reads the string map stored under a key of a JSON object. */
     public static SortedMap<String, String> texts(ObjectNode document, String key) {
         TreeMap<String, String> texts = new TreeMap<>();
         document.path(key)

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The group of a simulated computer whose members may use its engine. Everybody is a user there.
+ * Simulates the docker group of a host. Every user name is treated as an existing user.
  *
- * @param files of the computer, by path: the group is in one of them
+ * @param files the host's files, by path; the group is stored in {@code /etc/group}
  */
 record SimulatedGroup(SortedMap<String, String> files) {
 
@@ -21,7 +21,7 @@ record SimulatedGroup(SortedMap<String, String> files) {
     private static final Pattern CHANGE = Pattern.compile("gpasswd -([ad]) (\\S+) docker");
     private static final String USER = "getent passwd ";
 
-    /** Does what one of the commands of {@link DockerGroup} does; empty for any other. */
+    /** Executes a {@link DockerGroup} command, or returns empty for any other command. */
     Optional<CommandResult> answer(Command command) {
         String line = command.line();
         String group = files.getOrDefault(FILE, BEGINNING);

@@ -17,26 +17,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * What a simulated computer can install: the same versions from each source, each with the commands of its real installer. Any repository serves
- * them.
+ * Simulates package installation by recognizing the commands of the real installers. Every source and every repository
+ * provides the same versions.
  *
- * @param commands what each command does, by its line
+ * @param commands the handler for each command line
  */
 record SimulatedPackages(Map<String, Act> commands) {
 
-    /** What there is to install, newest first. */
+    /** The available versions, newest first. */
     static final List<String> OFFERED =
             List.of("29.0.2+dfsg1-1", "28.5.2+dfsg1-1", "27.5.1+dfsg1-1", "26.1.5+dfsg1-9", "20.10.24+dfsg1-1+b3");
 
     private static final Map<HostFacts, SimulatedPackages> KNOWN = new ConcurrentHashMap<>();
 
-    /** An engine that is installed, and what is kept of where it came from. */
+    /** An installed engine and the source that it came from. */
     record Installed(String version, String origin) {}
 
-    /** What a command comes to. */
+    /** The result of a command, and the engine that it installs, if any. */
     record Answer(CommandResult output, Optional<Installed> installs) {}
 
-    /** What a command does where the engine came from a source, whose word it is given. */
+    /** Handles a command, given the name of the source that the installed engine came from. */
     private interface Act {
         Answer on(String origin);
     }
@@ -45,7 +45,7 @@ record SimulatedPackages(Map<String, Act> commands) {
         return KNOWN.computeIfAbsent(facts, SimulatedPackages::made);
     }
 
-    /** Empty for a command that installs nothing and prepares nothing. */
+    /** Returns the response to an installer command, or empty for any other command. */
     Optional<Answer> answer(Command command, String origin) {
         String line = command.line();
         if (line.contains("apt update") && line.contains(AptRepository.LIST)) {
@@ -93,24 +93,24 @@ record SimulatedPackages(Map<String, Act> commands) {
         return installed(upstream(version), source.word());
     }
 
-    /** An engine was installed. */
+    /** Returns the response to a successful installation. */
     static Answer installed(String version, String origin) {
         return new Answer(
                 new CommandResult(0, "Setting up the engine (" + version + ") ...\n", ""),
                 Optional.of(new Installed(version, origin)));
     }
 
-    /** The version of the engine in a package of {@link #OFFERED}. */
+    /** Extracts the engine version from a package version in {@link #OFFERED}. */
     static String upstream(String version) {
         return version.replaceFirst("^\\d+:", "").replaceFirst("-[^-]*$", "");
     }
 
-    /** A command went well and printed something. */
+    /** Returns a successful response with the given output. */
     static Answer printed(String text) {
         return new Answer(new CommandResult(0, text, ""), Optional.empty());
     }
 
-    /** A command only tells whether something is so. */
+    /** Returns a response without output that succeeds if the condition is true. */
     static Answer told(boolean truth) {
         return new Answer(new CommandResult(truth ? 0 : 1, "", ""), Optional.empty());
     }

@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * As whom the engine of a simulated computer runs. Everybody is a user there, and nothing hinders any.
+ * Simulates switching an engine between root and a rootless user. Every user exists and meets the prerequisites.
  *
- * @param files of the computer, by path: the user is named in one of them
+ * @param files the host's files, by path; a marker file names the rootless user
  * @param stop stops the engine
  */
 record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
 
     private static final Optional<CommandResult> DONE = Optional.of(new CommandResult(0, "", ""));
 
-    /** The command for root's engine that does the same as one for a user's; any other as it is. */
+    /** Maps a rootless service command to its equivalent for a root engine. Returns any other command unchanged. */
     static Command asRoot(Command command) {
         ServiceControl user = RootlessService.CONTROL;
         int index = List.of(user.restart(), user.reload(), user.stop(), user.journal())
@@ -32,10 +32,10 @@ record SimulatedRootless(SortedMap<String, String> files, Runnable stop) {
                         .get(index);
     }
 
-    /** Does what one of the other commands of {@link RootlessService} does; empty for any other. */
+    /** Executes one of the remaining {@link RootlessService} commands, or returns empty for any other command. */
     Optional<CommandResult> answer(Command command) {
         String line = command.line();
-        // Most commands are others, and to make these for comparing takes long.
+        // Reject unrelated commands early, because building the commands to compare with is slow.
         if (!line.contains("runuser") && !line.contains(Rootless.MARK) && !line.startsWith("stat ")) {
             return Optional.empty();
         }

@@ -1,4 +1,4 @@
-/** The engine of a simulated host, driven by the same commands as a real one. */
+/** Simulates the engine of a host, driven by the same commands as a real engine. */
 @NullMarked
 package io.skep.provision.engine.simulated;
 

@@ -51,7 +51,7 @@ class SimulatedEngineTest {
     }
 
     @Test
-    void a_version_that_is_offered_can_be_installed_and_then_runs() {
+    void installs_and_starts_an_available_version() {
         assertThat(status().installed()).isFalse();
 
         install("28.5");
@@ -61,7 +61,7 @@ class SimulatedEngineTest {
     }
 
     @Test
-    void an_engine_that_runs_goes_on_as_it_was_until_it_is_restarted() {
+    void an_upgraded_engine_runs_the_old_version_until_it_is_restarted() {
         install("28.5");
         install("29.0");
 
@@ -71,7 +71,7 @@ class SimulatedEngineTest {
     }
 
     @Test
-    void it_does_not_start_with_a_file_that_is_no_JSON_until_the_old_one_is_back() {
+    void does_not_start_with_invalid_json_until_the_backup_is_restored() {
         install("28.5");
         answer(EngineFiles.KEEP);
         files.put(EngineFiles.DAEMON, "{");
@@ -86,7 +86,7 @@ class SimulatedEngineTest {
     }
 
     @Test
-    void a_loaded_archive_leaves_its_images_and_not_its_file() {
+    void loading_an_archive_adds_its_images_and_deletes_the_file() {
         engine.answer(new DebianPackages().install(Optional.empty(), ""));
         install("28.5");
         files.put("/var/lib/skep/archives/x.tar", "sha256:1 web:1");
@@ -101,7 +101,7 @@ class SimulatedEngineTest {
     }
 
     @Test
-    void who_was_let_in_may_use_it_until_the_name_is_taken_out() {
+    void adds_and_removes_docker_group_members() {
         answer(DockerGroup.adding("ann", DEBIAN));
         answer(DockerGroup.adding("bob", DEBIAN));
         answer(DockerGroup.removing("ann", DEBIAN));
@@ -112,7 +112,7 @@ class SimulatedEngineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"distribution", "docker", "archive", "script"})
-    void an_engine_of_any_source_can_be_installed_and_is_known_by_it(String source) {
+    void installs_an_engine_from_each_source_and_detects_its_origin(String source) {
         Entries archive =
                 Values.textEntries(Map.of("url", "https://example.org/docker.tgz", "sha256", "ab".repeat(32)));
         Entries spec = Entries.of(Map.of(

@@ -12,12 +12,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The package {@code docker} of Alpine, which is in its repository "community". It is held by its version in {@code /etc/apk/world}, where apk
- * notes what was asked for; and so are the packages that have its programs, since it may take any version of them.
+ * Installs the {@code docker} package from Alpine's community repository. The version is pinned in {@code
+ * /etc/apk/world}, where apk lists the requested packages. The packages that contain the binaries are pinned too,
+ * because {@code docker} accepts any version of them.
  */
 public final class AlpinePackages implements EngineInstaller {
 
-    /** Of {@code apk policy}: below the package's name its versions, each followed by where it comes from. */
+    /**
+     * Matches a version in the output of {@code apk policy}, which lists the versions below the package name, each
+     * followed by its repositories.
+     */
     private static final Pattern VERSION = Pattern.compile("(?m)^ {2}(\\d\\S*):$");
 
     private static final List<String> PACKAGES = List.of("docker", "docker-engine", "docker-cli");
@@ -31,7 +35,7 @@ public final class AlpinePackages implements EngineInstaller {
 
     @Override
     public String source() {
-        return "Alpine's own packages (repository community)";
+        return "Alpine's own packages (community repository)";
     }
 
     @Override
@@ -39,7 +43,7 @@ public final class AlpinePackages implements EngineInstaller {
         return PackageScript.lost("/etc/apk/repositories");
     }
 
-    /** The lists are small and fetched each time. */
+    /** Always updates the package indexes, because they are small. */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         return PackageScript.of(PackageScript.settled(facts) + "apk --wait 600 update\n");
@@ -60,7 +64,7 @@ public final class AlpinePackages implements EngineInstaller {
                 .toList();
     }
 
-    /** An exact version is a hold, so there is one even where none was asked for. */
+    /** Always installs an exact version, even if none was requested, because that is how apk holds a package. */
     @Override
     public Command install(Optional<String> version, String printed) {
         String exact = version.or(() -> versions(printed).stream().findFirst())

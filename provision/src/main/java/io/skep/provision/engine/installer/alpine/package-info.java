@@ -1,4 +1,4 @@
-/** Docker Engine from the packages of Alpine Linux. */
+/** Installs Docker Engine from Alpine Linux packages. */
 @NullMarked
 package io.skep.provision.engine.installer.alpine;
 

@@ -10,14 +10,14 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The package {@code docker} of Arch Linux, of which there is one version at a time and none can be held: the next upgrade of the system brings
- * the next engine. That is said when it is installed.
+ * Installs the {@code docker} package of Arch Linux. Arch provides one version at a time and cannot hold it, so the
+ * next system upgrade also upgrades the engine. The install command prints a note about this.
  */
 public final class ArchPackages implements EngineInstaller {
 
     private static final Pattern VERSION = Pattern.compile("(?m)^Version +: (?:\\d+:)?(\\S+)$");
 
-    /** pacman does not wait for others that install. */
+    /** Defines a pacman wrapper that retries while the database is locked, because pacman itself does not wait. */
     private static final String PACMAN = """
             end=$(($(date +%s) + 600))
             said=$(mktemp)
@@ -45,7 +45,7 @@ public final class ArchPackages implements EngineInstaller {
 
     @Override
     public String source() {
-        return "Arch's own packages, which keep one version at a time";
+        return "Arch's own packages, which provide only one version at a time";
     }
 
     @Override
@@ -53,7 +53,10 @@ public final class ArchPackages implements EngineInstaller {
         return PackageScript.lost("/etc/pacman.d/mirrorlist");
     }
 
-    /** Lists are not renewed without need: a package that is newer than the rest of the system is a partial upgrade, which Arch does not support. */
+    /**
+     * Updates the package indexes only when necessary. Installing a package that is newer than the rest of the system
+     * is a partial upgrade, which Arch does not support.
+     */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         String there = anew ? "" : "ls /var/lib/pacman/sync/*.db > /dev/null 2>&1 && exit 0\n";
@@ -86,7 +89,7 @@ public final class ArchPackages implements EngineInstaller {
         return Command.reading("pacman", "-Q", "docker");
     }
 
-    /** Nothing is held. */
+    /** Returns a no-op, because no package is held. */
     @Override
     public Command release() {
         return Command.changing("true");

@@ -1,4 +1,4 @@
-/** Docker Engine from the packages of Arch Linux. */
+/** Installs Docker Engine from Arch Linux packages. */
 @NullMarked
 package io.skep.provision.engine.installer.arch;
 

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The programs of an engine as Docker packs them for all systems, {@code docker/dockerd}, {@code docker/containerd} and so on in one archive, with
- * units of skep's own. Each archive has a folder on the host, and a link says which one is in use: so the engine before can be gone back to.
+ * Installs the engine from Docker's static binary archive, which contains {@code docker/dockerd}, {@code
+ * docker/containerd} and so on, and adds skep's own systemd units. Each archive is extracted to its own directory on
+ * the host and a symlink selects the active one, which allows a rollback to the previous engine.
  *
- * @param archive where it is
+ * @param archive the archive's location and checksum
  */
 public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
 
-    /** Where all that were installed are. */
+    /** The directory on the host that contains all extracted archives. */
     public static final String ALL = EngineFiles.STATIC_VERSIONS;
 
 
@@ -37,13 +38,13 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
         return archive.brought(packed(), Command.reading("test", "-x", folder() + "/dockerd"));
     }
 
-    /** The download itself says where a server has no address. */
+    /** Returns a no-op, because the download itself reports DNS failures. */
     @Override
     public Command lost() {
         return Command.reading("true");
     }
 
-    /** Unpacks the archive beside those that are there, which changes nothing for the engine that runs. */
+    /** Extracts the archive next to the existing ones, which does not affect the running engine. */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         return script(PackageScript.settled(facts) + """
@@ -63,7 +64,7 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
                 """.formatted(folder(), archive.arriving(packed())));
     }
 
-    /** Prints the versions of all archives that are there, the one that is asked for first. */
+    /** Lists the versions of all extracted archives, starting with the requested one. */
     @Override
     public Command offer() {
         return Command.reading("sh", "-c", """
@@ -97,8 +98,9 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
     }
 
     /**
-     * Programs of others are never overwritten. The program dockerd, by which an engine is found to be there, comes last: what is broken off before
-     * is done again. The engine is restarted, since another archive may bear the same version.
+     * Activates an extracted archive without ever overwriting binaries from another source. The dockerd link is created
+     * last because it marks the engine as installed, so an interrupted installation is repeated. The engine is always
+     * restarted, because two archives can have the same version.
      */
     @Override
     public Command install(Optional<String> version, String printed) {
@@ -144,7 +146,7 @@ public record BinaryArchive(InstallerFile archive) implements EngineInstaller {
         return Command.reading("sh", "-c", "[ \"$(readlink " + EngineFiles.STATIC_BINARIES + ")\" = " + folder() + " ]");
     }
 
-    /** Nobody else upgrades it. */
+    /** Returns a no-op, because no package manager upgrades these binaries. */
     @Override
     public Command release() {
         return Command.changing("true");

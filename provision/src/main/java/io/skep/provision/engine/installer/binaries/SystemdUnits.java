@@ -3,8 +3,9 @@ package io.skep.provision.engine.installer.binaries;
 import io.skep.provision.engine.daemon.EngineFiles;
 
 /**
- * The units of an engine whose programs come without any: see systemd.service(5), systemd.socket(5), and of dockerd the flag {@code -H fd://}. The
- * engine starts the containerd that stands beside it by itself, and finds all its programs in its own folder first.
+ * The systemd units for an engine installed from static binaries, which ship without units. See systemd.service(5),
+ * systemd.socket(5) and dockerd's {@code -H fd://} flag. The engine starts the bundled containerd itself, and its own
+ * directory comes first on its PATH.
  */
 final class SystemdUnits {
 

@@ -1,4 +1,4 @@
-/** Docker Engine from an archive of its programs, for any Linux with systemd. */
+/** Installs Docker Engine from a static binary archive on any Linux system with systemd. */
 @NullMarked
 package io.skep.provision.engine.installer.binaries;
 

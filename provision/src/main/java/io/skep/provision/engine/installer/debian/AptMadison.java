@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What {@code apt-cache madison} prints: the versions of packages, newest first. */
+/** Parses the output of {@code apt-cache madison}, which lists package versions from newest to oldest. */
 final class AptMadison {
 
     private AptMadison() {}
 
-    /** The versions by package, each once, in the order in which they are printed. */
+    /** Returns the distinct versions of each package, in output order. */
     static SortedMap<String, List<String>> versions(String printed) {
         TreeMap<String, List<String>> versions = new TreeMap<>();
         printed.lines().forEach(line -> {

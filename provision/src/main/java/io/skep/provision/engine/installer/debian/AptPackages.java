@@ -8,27 +8,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Packages that are installed and held together.
+ * A set of apt packages that are installed and held together.
  *
- * @param own the names of all that may be installed
- * @param others those whose place they take: what is there of them goes in the same run of apt, without its settings and data
+ * @param own the names of all packages that may be installed
+ * @param others the packages that they replace; these are removed in the same apt run, keeping their configuration and
+ *     data
  */
 record AptPackages(List<String> own, List<String> others) {
 
     private static final List<String> DISTRIBUTED = List.of("docker.io", "docker-cli", "containerd", "runc");
     private static final List<String> DOCKERS = List.of("docker-ce", "docker-ce-cli", "containerd.io");
 
-    /** Those of Debian and Ubuntu. */
+    /** The packages provided by Debian and Ubuntu. */
     static final AptPackages DISTRIBUTION = new AptPackages(
             DISTRIBUTED, with(DOCKERS, "docker-ce-rootless-extras", "docker-buildx-plugin", "docker-compose-plugin"));
 
-    /** Docker's. */
+    /** The packages provided by Docker. */
     static final AptPackages DOCKER = new AptPackages(DOCKERS, with(DISTRIBUTED, "podman-docker"));
 
-    /** Whichever of the two are there. */
+    /** Both sets, for commands that act on whichever one is installed. */
     static final AptPackages EITHER = new AptPackages(with(DISTRIBUTED, DOCKERS.toArray(String[]::new)), List.of());
 
-    /** The states of a package that is there, or half of it. */
+    /** Matches the dpkg states of a fully or partially installed package. */
     private static final String STATES = "'^(installed|unpacked|half-|triggers-)'";
 
     private static List<String> with(List<String> names, String... more) {
@@ -36,12 +37,14 @@ record AptPackages(List<String> own, List<String> others) {
     }
 
     /**
-     * Installs packages and holds them. Held ones are let go first, or apt would find no way to what they depend on; those that are still there, since
-     * nothing could be installed, are held again.
-     * A removed package may leave its service masked for the one that comes. Where no systemd starts services, the package must not start its engine,
-     * as Debian's policy-rc.d lets us say: the engine would hold debconf's pipe, and debconf would wait for its end.
+     * Returns a command that installs packages and holds them. Existing holds are released first, because apt could not
+     * resolve dependencies otherwise, and are restored for packages that remain after a failed installation. The
+     * services are unmasked because a removed package can leave them masked for its replacement.
      *
-     * @param words names, or names with versions: {@code docker.io=20.10.24}
+     * <p>On a host without systemd, a temporary policy-rc.d stops the package from starting the engine. The engine
+     * would keep debconf's pipe open, and debconf would wait for it to exit.
+     *
+     * @param words package names, optionally with versions, such as {@code docker.io=20.10.24}
      */
     Command install(List<String> words) {
         return AptScript.of(
@@ -68,23 +71,29 @@ record AptPackages(List<String> own, List<String> others) {
                         + marked("hold", String.join(" ", own) + " $held") + "exit $status\n");
     }
 
-    /** Downloads packages into apt's cache. Holds stay in place. */
+    /** Returns a command that downloads packages into apt's cache without releasing holds. */
     static Command download(List<String> words) {
         return AptScript.of("apt install --download-only --allow-downgrades --ignore-hold --allow-change-held-packages "
                 + Command.quoted(words) + "\n");
     }
 
-    /** Installs the package with RootlessKit, and what that needs for ids, a network and limits. */
+    /**
+     * Returns a command that installs the RootlessKit package and its dependencies for ID mapping, networking and
+     * resource limits.
+     */
     static Command rootless(String kit) {
         return AptScript.of("apt install " + kit + " uidmap slirp4netns dbus-user-session\n");
     }
 
-    /** Lets them be upgraded by others again. */
+    /** Returns a command that releases the holds on these packages. */
     Command release() {
         return Command.changing("sh", "-c", marked("unhold", String.join(" ", own)));
     }
 
-    /** Upgrades all packages but these, whoever installed them: those that nobody holds are held meanwhile. */
+    /**
+     * Returns a command that upgrades all packages except these, regardless of who installed them. Those that are not
+     * already held are held during the upgrade.
+     */
     Command upgradeOthers(HostFacts facts) {
         return AptScript.of(PackageScript.settled(facts) + """
                 apt update -o APT::Update::Error-Mode=any || exit 1
@@ -100,7 +109,10 @@ record AptPackages(List<String> own, List<String> others) {
                 """.formatted(String.join(" ", own)));
     }
 
-    /** Removes the engine and its command, and then files. Others may use containerd and runc; purging may take the data root along. */
+    /**
+     * Returns a command that removes the engine and CLI packages and then deletes the given files. It keeps containerd
+     * and runc, which other software may use. It does not purge, because that can delete the data root.
+     */
     Command uninstall(String... files) {
         return AptScript.of("""
                 there=
@@ -115,13 +127,16 @@ record AptPackages(List<String> own, List<String> others) {
                         String.join(" ", files)));
     }
 
-    /** Reads whether a package is there, or half of it. */
+    /** Returns a read-only command that succeeds if a package is fully or partially installed. */
     static Command there(String name) {
         return Command.reading(
                 "sh", "-c", "dpkg-query -W -f '${db:Status-Status}' " + name + " 2> /dev/null | grep -qE " + STATES);
     }
 
-    /** Only packages that are there can be held. */
+    /**
+     * Returns a script fragment that runs {@code apt-mark} on the packages that are installed, because only those can
+     * be held.
+     */
     private static String marked(String verb, String packages) {
         return """
                 for package in %s; do

@@ -4,8 +4,9 @@ import io.skep.plans.remote.Command;
 import io.skep.provision.engine.installer.PackageScript;
 
 /**
- * Shell scripts around apt-get. They take turns with whatever else installs on the host: {@code DPkg::Lock::Timeout} waits for dpkg's own
- * locks only, so what fails for a lock of the lists or of the archives is tried again for ten minutes. A dpkg that was broken off is helped on.
+ * Builds shell scripts around apt-get that tolerate concurrent package operations on the host. {@code
+ * DPkg::Lock::Timeout} covers only dpkg's own locks, so a command that fails on the lists or archives lock is retried
+ * for ten minutes. An interrupted dpkg run is completed first.
  */
 final class AptScript {
 
@@ -34,8 +35,8 @@ final class AptScript {
             """;
 
     /**
-     * Ends the script where the lists of packages are younger than a day. apt fetches them through the folder "partial", so its time tells when it
-     * last did.
+     * A script fragment that exits if the package indexes are less than a day old. apt downloads them through the
+     * "partial" directory, so its modification time is the time of the last update.
      */
     static final String YOUNG = """
             lists=/var/lib/apt/lists
@@ -44,7 +45,7 @@ final class AptScript {
 
     private AptScript() {}
 
-    /** A script in which {@code apt install ...} is apt-get with patience. */
+    /** Returns a command that runs a script in which {@code apt} is a function that calls apt-get with retries. */
     static Command of(String script) {
         return PackageScript.of(HEAD + script);
     }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The packages {@code docker.io} and, where the system has the program for people apart, {@code docker-cli}. They come from the archives the
- * host is set up with and are verified by their keys.
+ * Installs the distribution's {@code docker.io} package, plus {@code docker-cli} if the CLI is packaged separately. The
+ * packages come from the host's configured repositories and are verified with their keys.
  */
 public final class DebianPackages implements EngineInstaller {
 
@@ -23,7 +23,10 @@ public final class DebianPackages implements EngineInstaller {
     private static final List<String> BENEATH = List.of("containerd", "runc");
     private static final Set<String> SYSTEMS = Set.of("debian", "ubuntu");
 
-    /** Names are asked for only where nothing but a server can have the packages: no proxy, medium, mirror or file, and nothing fetched before. */
+    /**
+     * Checks DNS only if the packages must come from a server: there is no proxy, removable medium, mirror list, file
+     * source or cached package.
+     */
     private static final String LOST = """
             apt-config dump | grep -qiE '^Acquire::https?::(.*::)?Proxy' && exit 0
             [ -n "$http_proxy$https_proxy" ] && exit 0
@@ -52,7 +55,7 @@ public final class DebianPackages implements EngineInstaller {
         return isDebian(facts) && (facts.systemd() || facts.scripted());
     }
 
-    /** Whether packages for Debian and Ubuntu can be installed there. */
+    /** Returns whether the host can install packages for Debian or Ubuntu. */
     static boolean isDebian(HostFacts facts) {
         return SYSTEMS.contains(facts.system()) && facts.packages().equals("apt-get");
     }
@@ -72,7 +75,7 @@ public final class DebianPackages implements EngineInstaller {
         return Command.reading("sh", "-c", LOST).within(Duration.ofSeconds(40));
     }
 
-    /** Lists that are younger than a day are taken as they are. */
+    /** Skips the update if the package indexes are less than a day old, unless it is forced. */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         return AptScript.of(PackageScript.settled(facts) + (anew ? "" : AptScript.YOUNG) + "apt update\n");
@@ -108,7 +111,7 @@ public final class DebianPackages implements EngineInstaller {
                             .map(exact -> "=" + exact)
                             .orElse(""));
         }
-        // Offered only with packages that were brought: another bundle may differ in these alone.
+        // These are listed only for offline packages. Pin them, because two bundles may differ in nothing else.
         for (String name : BENEATH) {
             offered.getOrDefault(name, List.of()).stream()
                     .findFirst()

@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Docker's own packages for Debian and Ubuntu: {@code docker-ce}, {@code docker-ce-cli} and {@code containerd.io}. They take the place of the
- * distribution's in one go, so that what cannot be fetched leaves the engine that is there as it is; images, containers and volumes stay.
+ * Installs Docker's own packages for Debian and Ubuntu: {@code docker-ce}, {@code docker-ce-cli} and {@code
+ * containerd.io}. They replace the distribution's packages in a single apt run, so a failed download leaves the
+ * existing engine untouched. Images, containers and volumes are kept.
  *
- * @param docker where they come from
- * @param repository the same as apt is told of it
+ * @param docker the repository as configured in the topology
+ * @param repository the corresponding apt source
  */
 public record DockerPackages(DockerRepository docker, AptRepository repository) implements EngineInstaller {
 
@@ -26,7 +27,7 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
     private static final String PROGRAM = "docker-ce-cli";
     private static final String CONTAINERD = "containerd.io";
 
-    /** Those for a host. */
+    /** Creates the installer for a host. */
     public DockerPackages(DockerRepository docker, HostFacts facts) {
         this(docker, AptRepository.of(docker, facts));
     }
@@ -67,13 +68,16 @@ public record DockerPackages(DockerRepository docker, AptRepository repository) 
         return AptMadison.versions(printed).getOrDefault(ENGINE, List.of());
     }
 
-    /** Each package in its exact version: the program for people in the engine's, containerd, which has versions of its own, in the newest. */
+    /**
+     * Installs exact versions: the CLI matches the engine, and containerd, which is versioned separately, gets its
+     * newest version.
+     */
     @Override
     public Command install(Optional<String> version, String printed) {
         return installation(version, printed);
     }
 
-    /** The same of packages that come from anywhere. */
+    /** Returns the install command for these packages, independent of the repository that they come from. */
     static Command installation(Optional<String> version, String printed) {
         return AptPackages.DOCKER.install(packages(version, printed));
     }

@@ -14,17 +14,18 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * An engine's packages with all that they need, Debian's and Ubuntu's or Docker's, for hosts without package sources. apt takes of them what a host
- * lacks and asks no server. They are known by the SHA-256 of the file they come in.
+ * Installs the engine on hosts without package repositories, from a tar of the distribution's or Docker's packages and
+ * all their dependencies. apt installs the packages that the host is missing and contacts no server. A set of packages
+ * is identified by the SHA-256 of its tar.
  *
- * @param packages the {@code .deb} files in one tar
+ * @param packages the tar of {@code .deb} files
  */
 public record OfflinePackages(InstallerFile packages) implements EngineInstaller {
 
-    /** Where all that were brought are. */
+    /** The directory on the host that contains all uploaded package sets. */
     public static final String ALL = OfflineRepository.ALL;
 
-    /** The link to the folder that the engine came from. */
+    /** The symlink to the directory that the installed engine came from. */
     private static final String CURRENT = ALL + "/current";
 
     private static final String VARIABLE = "APT_CONFIG";
@@ -57,13 +58,13 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
                 InstallerFile.REFUSE + PackageScript.settled(facts) + repository().script(packages, packed()));
     }
 
-    /** A file that is known by its sum is what it is. */
+    /** Returns false, because a file that is pinned by its checksum cannot change. */
     @Override
     public boolean renewable() {
         return false;
     }
 
-    /** Prints all that were ever brought, with the folder of each. */
+    /** Lists every package that was ever uploaded, with its directory. */
     @Override
     public Command offer() {
         return Command.reading(
@@ -110,7 +111,7 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
                 .and(Command.changing("ln", "-sfn", folder, CURRENT));
     }
 
-    /** The folder that has a version: this one where it does, else one that was brought before. */
+    /** Returns the directory that contains a version, preferring the current package set to earlier uploads. */
     private String holding(String version, String printed) {
         return versions(printed).contains(version)
                 ? folder()
@@ -132,7 +133,8 @@ public record OfflinePackages(InstallerFile packages) implements EngineInstaller
 
     @Override
     public Command current() {
-        // The link outlives an engine that others replaced since, so what is installed must also be in the folder.
+        // The symlink remains if someone else replaces the engine, so also check that the installed version is in the
+        // directory.
         return Command.reading("sh", "-c", """
             [ "$(readlink %1$s)" = %2$s ] || exit 1
             dpkg-query -W -f 'Version: ${Version} ${db:Status-Status}\\n' docker.io docker-ce 2> /dev/null |

@@ -3,25 +3,27 @@ package io.skep.provision.engine.installer.debian;
 import io.skep.provision.engine.installer.InstallerFile;
 
 /**
- * A repository that is made, on a host, of packages that were brought there, as dpkg-scanpackages would make it, and that apt asks in the place of all
- * others: see apt.conf(5), "Directories", and sources.list(5). Those that were brought before are in it too, so that they can be gone back to.
+ * A local apt repository built on a host from uploaded packages, in the layout that dpkg-scanpackages produces. apt
+ * uses it instead of all other sources; see "Directories" in apt.conf(5), and sources.list(5). Earlier uploads stay
+ * available for rollbacks.
  *
- * @param folder of the packages
+ * @param folder the directory that contains the packages
  */
 record OfflineRepository(String folder) {
 
-    /** Where the folders of all are, each named by sixteen digits. */
+    /** The parent of all package directories, each of which is named with 16 hex digits. */
     static final String ALL = "/var/lib/skep/packages";
 
-    /** Tells apt, by the variable {@code APT_CONFIG}, to know no other. */
+    /** Returns the path of the file that, when set as {@code APT_CONFIG}, restricts apt to this repository. */
     String settings() {
         return folder + "/apt.conf";
     }
 
     /**
-     * The part of a script that makes it of the packages that are on the host by then. What cannot be written to its end, as on a full disk, never takes
-     * its place, for then it would stay as it is. The date is none of the host's: apt refuses lists from the future, and the clocks of such hosts are set
-     * back now and then.
+     * Returns a script fragment that builds the repository from the uploaded packages. The directory is moved into
+     * place only when it is complete, because a partial one (after a full disk, for example) would never be rebuilt.
+     * The release date is fixed in the past, because apt rejects indexes from the future and the clocks of offline
+     * hosts are sometimes set back.
      */
     String script(InstallerFile packages, String there) {
         return """

@@ -4,10 +4,12 @@ import io.skep.plans.remote.Command;
 import java.util.List;
 
 /**
- * The script that tells apt of a repository. Its key is trusted only where it has the fingerprint that is known beforehand, and the repository stays
- * in apt's sources only where its lists are signed by that key and not too old. Needs no program that a small Debian lacks: the fingerprint of a key
- * is the SHA-1 of its first packet (RFC 4880, sections 4.2 and 12.2). Others' entries for the same repository are set aside, since apt takes no two
- * that differ in their keys.
+ * Builds the script that adds a repository to apt. The key is trusted only if it has the pinned fingerprint. The
+ * repository stays in apt's sources only if its indexes are signed by that key and have not expired. Other entries for
+ * the same repository are disabled, because apt rejects entries that differ in their keys.
+ *
+ * <p>The script uses only tools that a minimal Debian has. It computes the fingerprint as the SHA-1 of the key's first
+ * packet (RFC 4880, sections 4.2 and 12.2).
  */
 final class RepositoryScript {
 
@@ -64,7 +66,10 @@ final class RepositoryScript {
             refuse "$url was refused, and apt's sources are as they were"
             """;
 
-    /** Lists that are younger than a day are taken as they are, the distribution's too. */
+    /**
+     * Exits early if the repository is already configured and the package indexes, including the distribution's, are
+     * less than a day old.
+     */
     private static final String KNOWN = """
             if [ "$(cat "$list" 2> /dev/null)" = "$wanted" ] && apt-cache madison docker-ce | grep -q .; then
             %sfi
@@ -79,9 +84,9 @@ final class RepositoryScript {
     private RepositoryScript() {}
 
     /**
-     * Fetches the key and the lists, and has apt know them from then on.
+     * Returns a script that downloads the key and the package indexes and adds the repository to apt.
      *
-     * @param anew whether lists that are young are fetched too
+     * @param anew whether to update indexes that are still recent
      */
     static String of(AptRepository repository, boolean anew) {
         String first = anew ? "apt update\n" : KNOWN + "(\n" + AptScript.YOUNG + "apt update\n)\n";
@@ -94,7 +99,7 @@ final class RepositoryScript {
                 + "\n" + FUNCTIONS + first + "\n" + TELL_APT;
     }
 
-    /** Prints the server of an address where the host finds none of that name, and reaches it by no proxy. */
+    /** Returns a script that prints the URL's host name if it cannot be resolved and no proxy is configured. */
     static String lost(String url) {
         String server = url.replaceFirst("^[a-z]+:/+", "").replaceFirst("[:/].*", "");
         return url.startsWith("file:") ? "exit 0\n" : LOST.replace("SERVER", quoted(server));

@@ -1,4 +1,6 @@
-/** Docker Engine from the packages of Debian and Ubuntu themselves. */
+/**
+ * Installs Docker Engine on Debian and Ubuntu from the distribution's packages, Docker's packages or offline packages.
+ */
 @NullMarked
 package io.skep.provision.engine.installer.debian;
 

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The engine that Flatcar has from the start and renews with the whole system: it is adopted and configured, and there is none to install. Asked
- * for another version, its host is told of with the reason.
+ * The installer for Flatcar, which ships the engine and updates it with the operating system. skep adopts and
+ * configures that engine but has nothing to install. Requesting another version produces an error that explains why.
  */
 public final class FlatcarSystem implements EngineInstaller {
 
@@ -19,7 +19,7 @@ public final class FlatcarSystem implements EngineInstaller {
 
     @Override
     public String source() {
-        return "packages: on Flatcar it is a part of the system";
+        return "packages, because Flatcar ships it with the operating system";
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class FlatcarSystem implements EngineInstaller {
         return List.of();
     }
 
-    /** Never sent, since there is no version to choose; it fails where somebody does. */
+    /** Returns a command that always fails. It is never run, because there is no version to select. */
     @Override
     public Command install(Optional<String> version, String printed) {
         return Command.changing("false");

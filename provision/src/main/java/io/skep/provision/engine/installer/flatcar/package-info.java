@@ -1,4 +1,4 @@
-/** Docker Engine as a part of Flatcar Container Linux. */
+/** Adopts the Docker Engine that ships with Flatcar Container Linux. */
 @NullMarked
 package io.skep.provision.engine.installer.flatcar;
 

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The spec of an engine whose block names a bundle, with what is in that: the part that is installed and its SHA-256, and each image. So the plan says
- * it, another bundle of the same name is a difference, and apply installs nothing else than was planned.
+ * Expands the spec of an engine that references a bundle with the bundle's contents: the engine part, its SHA-256 and
+ * each image. As a result, the plan shows the contents, a different bundle with the same name appears as a change, and
+ * apply installs exactly what was planned.
  */
 public final class BundledEngine {
 
@@ -27,7 +28,7 @@ public final class BundledEngine {
 
     private BundledEngine() {}
 
-    /** What is installed, where the bundle has it packed in this way. */
+    /** Returns the engine file to install if the bundle contains an engine part of the given kind. */
     static Optional<InstallerFile> part(Entries spec, BundlePart.Kind kind) {
         Entries bundle = Values.entriesOf(spec, WORD);
         return Values.textOf(bundle, kind.word())
@@ -37,7 +38,7 @@ public final class BundledEngine {
                         Values.textOf(bundle, EngineSource.SHA256).orElse("")));
     }
 
-    /** What to look at, with all that the bundle says of what is wanted. */
+    /** Returns the refresh target with its desired spec expanded from the bundle. */
     public static RefreshTarget exactly(Path folder, RefreshTarget target) {
         return new RefreshTarget(
                 target.address(),
@@ -46,7 +47,9 @@ public final class BundledEngine {
                 target.outputs());
     }
 
-    /** A spec with all that its bundle says; where that cannot be read, with what it said when it was recorded. */
+    /**
+     * Returns the spec expanded from its bundle. If the bundle cannot be read, uses the contents stored in the state.
+     */
     public static Entries exactly(Path folder, Entries spec, Optional<Entries> recorded) {
         Optional<String> file = file(spec);
         if (file.isEmpty() || known(spec)) {
@@ -55,7 +58,7 @@ public final class BundledEngine {
         try (Bundle bundle = Bundle.open(folder.resolve(file.get()))) {
             return with(spec, file.get(), bundle.contents());
         } catch (IOException unreadable) {
-            // BundleCheck says what is wrong with it, where it is needed.
+            // BundleCheck reports the problem if the bundle is actually needed.
             return recorded.filter(before -> file(before).equals(file) && installs(before) == installs(spec))
                     .map(before -> preloading(spec.with(WORD, before.get(WORD)), images(before, file.get())))
                     .orElse(spec);
@@ -75,24 +78,27 @@ public final class BundledEngine {
         return preloading(spec.with(WORD, bundle), images);
     }
 
-    /** What is written beside them stays as it is, a secret or known only later. */
+    /**
+     * Appends images to the preload list. Existing entries are kept as they are, including sensitive and unknown
+     * values.
+     */
     private static Entries preloading(Entries spec, List<String> images) {
         List<Value> all = new ArrayList<>(Values.itemsOf(spec, EngineSpec.PRELOAD));
         images.forEach(image -> all.add(Values.text(image)));
         return all.isEmpty() ? spec : spec.with(EngineSpec.PRELOAD, new Value.Items(all));
     }
 
-    /** The bundle that a spec names. */
+    /** Returns the path of the bundle that a spec references. */
     public static Optional<String> file(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, WORD), EngineSource.FILE);
     }
 
-    /** Whether the engine itself comes from the bundle, not only images. */
+    /** Returns whether the engine itself, and not only images, comes from the bundle. */
     public static boolean installs(Entries spec) {
         return EngineSource.of(spec).filter(EngineSource.BUNDLE::equals).isPresent();
     }
 
-    /** Whether a spec says already what is in its bundle. */
+    /** Returns whether a spec has already been expanded from its bundle. */
     public static boolean known(Entries spec) {
         return Values.textOf(Values.entriesOf(spec, WORD), EngineSource.SHA256).isPresent()
                 || !images(spec, file(spec).orElse("")).isEmpty();

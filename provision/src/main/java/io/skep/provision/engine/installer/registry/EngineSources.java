@@ -24,12 +24,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which installer serves the source that an engine's spec names, and which source an engine came from. */
+/** Selects the installer for the source in an engine's spec, and detects which source an installed engine came from. */
 public final class EngineSources {
 
     private EngineSources() {}
 
-    /** The installer for the source that a spec names, where it fits a host; for the distribution's packages where the spec names none. */
+    /**
+     * Returns the installer for the spec's source, or empty if it does not support the host. The default source is the
+     * distribution's packages.
+     */
     public static Optional<EngineInstaller> find(HostFacts facts, Entries spec) {
         return find(facts, spec, asked(spec));
     }
@@ -50,39 +53,35 @@ public final class EngineSources {
         };
     }
 
-    /** The same; an error for people where none fits. */
+    /**
+     * Returns the installer for the spec's source.
+     *
+     * @throws UserError if no installer supports the host
+     */
     public static EngineInstaller fitting(String host, HostFacts facts, Entries spec) {
         return find(facts, spec)
-                .orElseThrow(() -> new UserError(host + ": " + unfit(facts, spec)
-                        + ". Install Docker Engine there by hand; skep then configures it"));
+                .orElseThrow(() -> new UserError(host + ": " + unfit(facts, spec) + ". Install Docker Engine on the host manually, and skep will configure it"));
     }
 
-    /** Why none fits a host, for people. */
+    /** Returns a message that explains why no installer supports the host. */
     public static String unfit(HostFacts facts, Entries spec) {
         return switch (asked(spec)) {
             case DISTRIBUTION -> Installers.unfit(facts);
             case DOCKER ->
-                "Docker's own packages can be installed on Debian, Ubuntu, Fedora, RHEL and its kin with systemd; this is "
-                        + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "Docker's own packages require Debian, Ubuntu, Fedora, or RHEL or a derivative, with systemd; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case ARCHIVE, SCRIPT ->
-                "an archive or a script can install Docker Engine on any Linux with systemd; this is " + facts.shown()
-                        + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "installing Docker Engine from an archive or a script requires Linux with systemd; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case BUNDLE ->
-                "the engine in the bundle is for "
-                        + (BundledEngine.part(spec, BundlePart.Kind.PACKAGES).isPresent()
-                                ? "Debian and Ubuntu"
-                                : "Linux with systemd")
-                        + "; this is " + facts.shown()
-                        + (facts.init().isEmpty() ? "" : " with " + facts.init());
+                "the engine in the bundle is for " + (BundledEngine.part(spec, BundlePart.Kind.PACKAGES).isPresent() ? "Debian and Ubuntu" : "Linux with systemd") + "; this host runs " + facts.shown() + (facts.init().isEmpty() ? "" : " with " + facts.init());
             case NONE ->
-                "source = \"none\" keeps skep from installing Docker Engine"
-                        + Values.textOf(spec, EngineSpec.VERSION)
-                                .map(version -> " " + version)
-                                .orElse("");
+                "source = \"none\" prevents skep from installing Docker Engine" + Values.textOf(spec, EngineSpec.VERSION).map(version -> " " + version).orElse("");
         };
     }
 
-    /** The first source that knows a host's engine as its own, the one that the spec asks for first; empty where somebody else installed it. */
+    /**
+     * Returns the first source that recognizes the installed engine, trying the spec's source first. Returns empty if
+     * the engine was installed some other way.
+     */
     public static Optional<EngineSource> origin(ReadOnlyConnection host, HostFacts facts, Entries spec)
             throws RemoteException, InterruptedException {
         for (EngineSource source : inOrder(spec)) {
@@ -94,7 +93,7 @@ public final class EngineSources {
         return Optional.empty();
     }
 
-    /** Every installer that may have a version for a host: the one that the spec asks for first. */
+    /** Returns every installer that supports the host, starting with the one for the spec's source. */
     public static List<EngineInstaller> all(HostFacts facts, Entries spec) {
         return inOrder(spec).stream()
                 .flatMap(source -> find(facts, spec, source).stream())
@@ -123,7 +122,10 @@ public final class EngineSources {
                 .or(() -> BundledEngine.part(spec, BundlePart.Kind.PACKAGES).map(OfflinePackages::new));
     }
 
-    /** Empty where no file is named: then it is no source that an engine could be compared with. */
+    /**
+     * Returns the file configured for a source. If there is none, an installed engine cannot be compared with that
+     * source.
+     */
     private static Optional<InstallerFile> file(Entries spec, EngineSource source) {
         Entries written = Values.entriesOf(spec, source.word());
         Optional<String> url = Values.textOf(written, EngineSource.URL);

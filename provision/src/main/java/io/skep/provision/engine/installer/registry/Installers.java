@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The installers, in the order in which they are asked: special ones first. */
+/** The default installer for each distribution, in lookup order with the more specific ones first. */
 public final class Installers {
 
     private static final List<EngineInstaller> ALL = Stream.concat(
@@ -27,16 +27,13 @@ public final class Installers {
 
     private Installers() {}
 
-    /** The first that fits a host. */
+    /** Returns the first installer that supports the host. */
     public static Optional<EngineInstaller> find(HostFacts facts) {
         return ALL.stream().filter(installer -> installer.fits(facts)).findFirst();
     }
 
-    /** Why none fits a host, for people. */
+    /** Returns a message that explains why no installer supports the host. */
     public static String unfit(HostFacts facts) {
-        return "Docker Engine can be installed on Debian, Ubuntu, RHEL and its kin, Fedora, Amazon Linux, SUSE, Alpine and Arch; this is "
-                + facts.shown() + " with "
-                + (facts.init().isEmpty() ? "an unknown init" : facts.init())
-                + " and " + (facts.packages().isEmpty() ? "no known package tool" : facts.packages());
+        return "skep can install Docker Engine on Debian, Ubuntu, RHEL and its derivatives, Fedora, Amazon Linux, " + "SUSE, Alpine and Arch; this host runs " + facts.shown() + " with " + (facts.init().isEmpty() ? "an unknown init system" : facts.init()) + " and " + (facts.packages().isEmpty() ? "no known package manager" : facts.packages());
     }
 }

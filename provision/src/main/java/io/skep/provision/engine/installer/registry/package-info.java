@@ -1,4 +1,4 @@
-/** The list of installers, and the choice of one for a host and an engine source. */
+/** Lists the installers and selects one for a host and an engine source. */
 @NullMarked
 package io.skep.provision.engine.installer.registry;
 

@@ -8,14 +8,17 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code list --showduplicates} prints, of yum and of both dnfs alike: {@code docker-ce.x86_64  3:28.5.2-1.el9  docker-ce-stable}. */
+/**
+ * Parses the output of {@code list --showduplicates}, which is the same for yum, dnf 4 and dnf 5: {@code
+ * docker-ce.x86_64 3:28.5.2-1.el9 docker-ce-stable}.
+ */
 final class RpmList {
 
     private static final Pattern LINE = Pattern.compile("(\\S+)\\.[^.\\s]+\\s+(?:\\d+:)?(\\d\\S*)\\s+\\S+\\s*");
 
     private RpmList() {}
 
-    /** The versions by package, without epochs, newest first. */
+    /** Returns the versions of each package without epochs, newest first. */
     static SortedMap<String, List<String>> versions(String printed) {
         TreeMap<String, TreeSet<String>> found = new TreeMap<>();
         printed.lines().forEach(line -> {

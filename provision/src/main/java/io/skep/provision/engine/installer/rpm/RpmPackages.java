@@ -13,14 +13,14 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The engine of a system with dnf or yum, both of which wait for others that install. It is kept at its version by the tool's own version lock,
- * whose plugin is installed where it is missing.
+ * Installs the engine with dnf or yum, both of which wait for concurrent package operations. The version is held with
+ * the versionlock plugin, which is installed if it is missing.
  *
- * @param source for people
- * @param systems it is for, as os-release(5) calls them
- * @param engine the package with the engine
- * @param program the package with the program for people, where the system has it apart
- * @param repository to be made known to the host first; empty where its own have the engine
+ * @param source a description of the package source for messages
+ * @param systems the supported os-release(5) IDs
+ * @param engine the name of the engine package
+ * @param program the name of the CLI package, used if the system packages the CLI separately
+ * @param repository the repository to add first; empty if the system's own repositories have the engine
  */
 public record RpmPackages(
         String source, Set<String> systems, String engine, String program, Optional<RpmRepository> repository)
@@ -29,7 +29,10 @@ public record RpmPackages(
     private static final String TOOL = "tool=$(command -v dnf || command -v yum) || exit 1\n";
     private static final Set<String> TOOLS = Set.of("dnf", "yum");
 
-    /** Those that fit all systems of this family; Docker's where a system has none of its own. */
+    /**
+     * Returns the default installers for all RPM-based systems. Systems without their own engine package use Docker's
+     * packages.
+     */
     public static List<EngineInstaller> all() {
         return Stream.concat(
                         Stream.of(
@@ -49,7 +52,7 @@ public record RpmPackages(
                 .toList();
     }
 
-    /** Docker's packages, for each of the systems that it makes them for. */
+    /** Returns an installer for Docker's packages for each system that Docker builds them for. */
     public static List<EngineInstaller> dockers(DockerRepository docker) {
         return List.of(
                 docker(docker, "rhel", Set.of("rhel")),
@@ -72,7 +75,7 @@ public record RpmPackages(
         return PackageScript.lost("/etc/dnf/dnf.conf /etc/yum.conf /etc/yum.repos.d/*.repo");
     }
 
-    /** Lists that the tool takes for fresh are taken as they are. */
+    /** Keeps package indexes that the package manager considers current, unless an update is forced. */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         return PackageScript.of(PackageScript.settled(facts)
@@ -82,7 +85,10 @@ public record RpmPackages(
                 + "\"$tool\" -y makecache\n");
     }
 
-    /** What the lists say that {@link #prepare} fetched; a package that is not there makes the tool fail and is no failure here. */
+    /**
+     * Lists the versions in the indexes that {@link #prepare} downloaded. The package manager fails if a package is
+     * missing, so its exit status is ignored.
+     */
     @Override
     public Command offer() {
         return Command.reading(
@@ -94,7 +100,7 @@ public record RpmPackages(
         return RpmList.versions(printed).getOrDefault(engine, List.of());
     }
 
-    /** yum takes an older version for none, and says so without failing: it has a word of its own for that. */
+    /** Falls back to {@code downgrade}, because {@code yum install} ignores an older version and still succeeds. */
     @Override
     public Command install(Optional<String> version, String printed) {
         SortedMap<String, List<String>> offered = RpmList.versions(printed);

@@ -6,12 +6,13 @@ import io.skep.provision.facts.HostFacts;
 import java.util.List;
 
 /**
- * Docker's repository of rpm packages, or a mirror of it. Its key is fetched once, and taken only if it is the one whose fingerprint is known
- * beforehand; Docker's is in <a href="https://docs.docker.com/engine/install/centos/">Install Docker Engine</a>.
+ * Docker's RPM repository, or a mirror of it. The signing key is downloaded once and accepted only if it has the pinned
+ * fingerprint. Docker's fingerprint is published in <a href="https://docs.docker.com/engine/install/centos/">Install
+ * Docker Engine</a>.
  *
- * @param url of the folder that holds one for each release, and the key {@code gpg}
- * @param channel the part of it: {@code stable}, {@code test}
- * @param fingerprint of its key, without blanks
+ * @param url the URL of the directory that contains a subdirectory for each release, and the key {@code gpg}
+ * @param channel the release channel, {@code stable} or {@code test}
+ * @param fingerprint the key's fingerprint, without spaces
  */
 record RpmRepository(String url, String channel, String fingerprint) {
 
@@ -19,15 +20,20 @@ record RpmRepository(String url, String channel, String fingerprint) {
     private static final String KEYS = "/etc/pki/rpm-gpg";
     private static final String FILE = "/etc/yum.repos.d/skep-docker.repo";
 
-    /** The line that takes it from a host again. */
+    /** The script line that removes the repository and its keys from a host. */
     static final String REMOVAL = "rm -f " + FILE + " " + KEYS + "/RPM-GPG-KEY-skep-docker-*\n";
 
-    /** The one of a system whose folder on Docker's server is {@code folder}: {@code centos}, {@code rhel}, {@code fedora}. */
+    /**
+     * Returns the repository for a system, given its directory on Docker's server: {@code centos}, {@code rhel} or
+     * {@code fedora}.
+     */
     static RpmRepository of(DockerRepository docker, String folder) {
         return new RpmRepository(docker.url(folder), docker.channel(), docker.key(DOCKERS_KEY));
     }
 
-    /** The lines that make it known to a host; {@code $tool} is its package tool. */
+    /**
+     * Returns a script fragment that adds the repository to a host. It expects the package manager in {@code $tool}.
+     */
     String script(HostFacts facts) {
         String release = facts.version().split("\\.", 2)[0];
         String key = KEYS + "/RPM-GPG-KEY-skep-docker-" + fingerprint.substring(fingerprint.length() - 8);

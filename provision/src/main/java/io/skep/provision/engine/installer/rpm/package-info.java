@@ -1,4 +1,4 @@
-/** Docker Engine on systems with dnf or yum: from their own packages, or from Docker's where they have none. */
+/** Installs Docker Engine with dnf or yum, from the distribution's packages or from Docker's. */
 @NullMarked
 package io.skep.provision.engine.installer.rpm;
 

@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shell script that installs or upgrades an engine by whatever means, as root, with the wanted version in the variable {@code VERSION}. It has to
- * leave a unit {@code docker.service}; what it installed is judged by the version that runs. The script stays on the host, to go back with.
+ * Installs or upgrades the engine with a user-supplied shell script. The script runs as root with the requested version
+ * in {@code VERSION}, and must create a {@code docker.service} unit. The result is verified by the version of the
+ * running engine. The script stays on the host for rollbacks.
  *
- * @param script where it is
- * @param version that is asked for; empty where any will do
+ * @param script the script's location and checksum
+ * @param version the requested version; empty if any version is acceptable
  */
 public record InstallScript(InstallerFile script, String version) implements EngineInstaller {
 
-    /** There once a script has begun to install an engine, and says "done" once it has. */
+    /** The marker file that is created when a script starts, and contains "done" once the script has succeeded. */
     public static final String DONE = "/var/lib/skep/engine-script";
 
-    /** How the paths of scripts on a host begin. */
+    /** The path prefix of install scripts on a host. */
     public static final String FILES = "/var/lib/skep/archives/install-";
 
     @Override
@@ -54,7 +55,7 @@ public record InstallScript(InstallerFile script, String version) implements Eng
         return false;
     }
 
-    /** Nobody knows what a script has to offer: it is taken to have what is asked for. */
+    /** Reports the requested version as available, because a script cannot be queried for its versions. */
     @Override
     public Command offer() {
         return Command.reading("echo", version.isEmpty() ? "any" : version);
@@ -85,13 +86,13 @@ public record InstallScript(InstallerFile script, String version) implements Eng
         return Command.reading("test", "-e", DONE);
     }
 
-    /** One that was broken off runs again. */
+    /** Succeeds only if the script finished, so that an interrupted script runs again. */
     @Override
     public Command current() {
         return Command.reading("grep", "-qx", "done", DONE);
     }
 
-    /** What keeps it from being upgraded is the script's affair. */
+    /** Returns a no-op, because the script is responsible for any version hold. */
     @Override
     public Command release() {
         return Command.changing("true");

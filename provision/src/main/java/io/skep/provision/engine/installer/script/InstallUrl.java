@@ -6,14 +6,17 @@ import io.skep.provision.engine.installer.PackageScript;
 import io.skep.provision.facts.HostFacts;
 
 /**
- * Docker Machine's {@code --engine-install-url}: a script that a host without an engine fetches and runs as root. Nothing tells what it must
- * hold, so topologies take an {@link InstallScript} instead.
+ * Implements Docker Machine's {@code --engine-install-url}: a host without an engine downloads a script and runs it as
+ * root. The script's content is not verified, so topologies use {@link InstallScript} instead.
  *
- * @param url where the host fetches it from
+ * @param url the URL that the host downloads the script from
  */
 public record InstallUrl(String url) {
 
-    /** Runs it once it has arrived whole. It stays on the host until it has succeeded, so that one that failed half-way runs again. */
+    /**
+     * Returns a command that runs the script once it is fully downloaded. The script stays on the host until it
+     * succeeds, so a partial installation is retried.
+     */
     public Command install(HostFacts facts) {
         return PackageScript.of(
                 InstallerFile.REFUSE + PackageScript.settled(facts) + """

@@ -1,4 +1,4 @@
-/** Docker Engine by a script of the user's own. */
+/** Installs Docker Engine with a user-supplied script. */
 @NullMarked
 package io.skep.provision.engine.installer.script;
 

@@ -12,18 +12,27 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The package {@code docker} of openSUSE, and of SUSE Linux Enterprise where its module for containers is switched on. Held by zypper's locks. */
+/**
+ * Installs the {@code docker} package on openSUSE, and on SUSE Linux Enterprise with the Containers module enabled. The
+ * version is held with zypper locks.
+ */
 public final class SusePackages implements EngineInstaller {
 
     private static final Set<String> SYSTEMS =
             Set.of("opensuse-leap", "opensuse-tumbleweed", "sles", "sled", "sles_sap");
     private static final String KEPT = "docker containerd runc";
 
-    /** Of {@code search -s}: the columns are status, name, type, version, architecture and repository. */
+    /**
+     * Matches a row of {@code zypper search -s}. The columns are status, name, type, version, architecture and
+     * repository.
+     */
     private static final Pattern LINE =
             Pattern.compile("(?m)^[^|]*\\| docker +\\| package +\\| (\\S+) +\\|[^|]*\\|[^|]*$");
 
-    /** Above 100 are the exit statuses that tell of something and of no failure: a restart is advised, a repository was left out. */
+    /**
+     * Defines a zypper wrapper that treats informational exit codes above 100 (restart recommended, repository skipped)
+     * as success.
+     */
     private static final String ZYPPER = """
             export ZYPP_LOCK_TIMEOUT=600
             zypp() {
@@ -50,7 +59,7 @@ public final class SusePackages implements EngineInstaller {
         return PackageScript.lost("/etc/sysconfig/proxy /etc/zypp/repos.d/*.repo");
     }
 
-    /** Lists that zypper takes for fresh are taken as they are. */
+    /** Keeps package indexes that zypper considers current, unless an update is forced. */
     @Override
     public Command prepare(HostFacts facts, boolean anew) {
         return PackageScript.of(
@@ -63,7 +72,7 @@ public final class SusePackages implements EngineInstaller {
                 "zypper", "--non-interactive", "--quiet", "--no-refresh", "search", "-s", "--match-exact", "docker");
     }
 
-    /** What the engine calls {@code 28.5.1-ce}, its package calls {@code 28.5.1_ce-2.1}. */
+    /** Returns versions in the engine's notation: package {@code 28.5.1_ce-2.1} contains engine {@code 28.5.1-ce}. */
     @Override
     public List<String> versions(String printed) {
         return offered(printed).stream().map(SusePackages::plain).toList();

@@ -1,4 +1,4 @@
-/** Docker Engine from the packages of SUSE and openSUSE. */
+/** Installs Docker Engine from SUSE and openSUSE packages. */
 @NullMarked
 package io.skep.provision.engine.installer.suse;
 

@@ -6,7 +6,7 @@ import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** With what apk 2.14 prints. */
+/** Tests the installer against output from apk 2.14. */
 class AlpinePackagesTest {
 
     private static final String POLICY = """
@@ -21,7 +21,7 @@ class AlpinePackagesTest {
     private final AlpinePackages packages = new AlpinePackages();
 
     @Test
-    void versions_are_the_headings_of_where_they_come_from() {
+    void parses_versions_from_apk_policy() {
         assertThat(packages.versions(POLICY)).containsExactly("28.3.3-r4", "28.3.3-r1");
         assertThat(packages.versions("")).isEmpty();
         assertThat(packages.fits("28.3", "28.3.3-r4")).isTrue();
@@ -29,7 +29,7 @@ class AlpinePackagesTest {
     }
 
     @Test
-    void a_version_that_is_written_down_is_a_hold_so_there_always_is_one() {
+    void always_pins_an_exact_version() {
         assertThat(packages.install(Optional.of("28.3.3-r1"), POLICY).line())
                 .isEqualTo(
                         "sh -c 'apk --wait 600 add docker=28.3.3-r1 docker-engine=28.3.3-r1 docker-cli=28.3.3-r1\n'");
@@ -39,7 +39,7 @@ class AlpinePackagesTest {
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         HostFacts alpine =
                 new HostFacts("alpine", "3.22.1", "", "x86_64", "openrc", 2, "apk", "6.12", 1, 1, false, true);
 

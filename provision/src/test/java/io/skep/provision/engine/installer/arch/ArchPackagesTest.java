@@ -6,7 +6,7 @@ import io.skep.provision.facts.HostFacts;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** With what pacman 7.1 prints. */
+/** Tests the installer against output from pacman 7.1. */
 class ArchPackagesTest {
 
     private static final String INFORMATION = """
@@ -20,7 +20,7 @@ class ArchPackagesTest {
     private final ArchPackages packages = new ArchPackages();
 
     @Test
-    void there_is_one_version() {
+    void parses_the_single_available_version() {
         assertThat(packages.versions(INFORMATION)).containsExactly("29.1.2-1");
         assertThat(packages.versions("error: package 'docker' was not found\n")).isEmpty();
         assertThat(packages.fits("29.1", "29.1.2-1")).isTrue();
@@ -28,7 +28,7 @@ class ArchPackagesTest {
     }
 
     @Test
-    void that_it_is_not_held_is_said_when_it_is_installed() {
+    void install_warns_that_the_version_is_not_held() {
         assertThat(packages.install(Optional.of("29.1.2-1"), INFORMATION).line())
                 .contains(
                         "grep -q '\\''unable to lock database'\\''",
@@ -38,7 +38,7 @@ class ArchPackagesTest {
     }
 
     @Test
-    void lists_that_are_there_are_renewed_only_where_they_must_be() {
+    void updates_existing_indexes_only_when_forced() {
         HostFacts arch = new HostFacts("arch", "", "", "x86_64", "systemd", 2, "pacman", "6.17", 1, 1, false, false);
 
         assertThat(packages.prepare(arch, false).line())

@@ -18,13 +18,13 @@ class BinaryArchiveTest {
     private static final BinaryArchive BROUGHT = new BinaryArchive(new InstallerFile("docker-28.5.2.tgz", false, SUM));
 
     @Test
-    void any_system_with_systemd_will_do() {
+    void supports_any_system_with_systemd() {
         assertThat(FETCHED.fits(facts("slackware", "systemd"))).isTrue();
         assertThat(FETCHED.fits(facts("alpine", "openrc"))).isFalse();
     }
 
     @Test
-    void the_archive_is_fetched_by_the_host_and_unpacked_only_with_its_sum() {
+    void the_host_downloads_the_archive_and_verifies_it_before_extracting() {
         assertThat(FETCHED.brings()).isEmpty();
         assertThat(FETCHED.prepare(facts("debian", "systemd"), false).line())
                 .contains(
@@ -35,7 +35,7 @@ class BinaryArchiveTest {
     }
 
     @Test
-    void a_file_of_this_machine_is_brought_unless_its_programs_are_there() {
+    void uploads_a_local_archive_unless_it_is_already_extracted() {
         assertThat(BROUGHT.prepare(facts("debian", "systemd"), false).line()).doesNotContain("curl");
         assertThat(BROUGHT.brings()).hasValueSatisfying(file -> {
             assertThat(file.there()).isEqualTo("/var/lib/skep/archives/docker-0123456789abcdef.tgz");
@@ -44,7 +44,7 @@ class BinaryArchiveTest {
     }
 
     @Test
-    void the_archive_has_one_version_and_the_host_those_it_had_before() {
+    void offers_the_version_of_the_archive_and_earlier_versions_for_rollback() {
         assertThat(FETCHED.versions(OFFER)).containsExactly("28.5.2");
         assertThat(FETCHED.former(OFFER)).containsExactly("28.5.2", "27.5.1");
         assertThat(FETCHED.install(Optional.empty(), OFFER).line()).contains("ln -sfn " + FOLDER + " ");
@@ -52,7 +52,7 @@ class BinaryArchiveTest {
     }
 
     @Test
-    void the_units_start_the_programs_in_use_and_nothing_of_others_is_overwritten() {
+    void units_start_the_active_binaries_and_foreign_binaries_are_not_overwritten() {
         assertThat(FETCHED.install(Optional.empty(), OFFER).line())
                 .contains(
                         "refuse \"$there is there already, from elsewhere\"",
@@ -62,7 +62,7 @@ class BinaryArchiveTest {
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         assertThat(FETCHED.offer().changes()).isFalse();
         assertThat(FETCHED.came().line()).isEqualTo("test -L /usr/local/libexec/skep-docker/current");
         assertThat(FETCHED.current().changes()).isFalse();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AptMadisonTest {
 
     @Test
-    void versions_are_listed_by_package_each_once_and_sources_do_not_count() {
+    void lists_distinct_versions_by_package_and_ignores_source_packages() {
         String printed = """
                  docker.io | 26.1.5+dfsg1-9+b11 | http://deb.debian.org/debian trixie/main amd64 Packages
                  docker.io | 20.10.24+dfsg1-1+deb12u1 | http://deb.debian.org/debian-security bookworm-security/main amd64 Packages
@@ -27,7 +27,7 @@ class AptMadisonTest {
     }
 
     @Test
-    void nothing_printed_is_nothing_there() {
+    void returns_no_versions_if_no_package_is_listed() {
         assertThat(AptMadison.versions("")).isEmpty();
         assertThat(AptMadison.versions("N: Unable to locate package docker.io\n")).isEmpty();
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script as a shell runs it, with an apt-get of the test's own. */
+/** Runs the script in a real shell with a stub apt-get. */
 class AptScriptTest {
 
     @TempDir
@@ -19,14 +19,14 @@ class AptScriptTest {
     private LocalShell shell = new LocalShell(Path.of(""));
 
     @BeforeEach
-    void nobody_sleeps() throws IOException {
+    void stubSleepAndDpkg() throws IOException {
         shell = new LocalShell(folder);
         shell.program("sleep", "exit 0");
         shell.program("dpkg", "echo \"dpkg $*\" >> " + folder + "/ran; touch " + folder + "/configured");
     }
 
     @Test
-    void each_of_apts_locks_is_waited_for() throws Exception {
+    void waits_for_each_apt_lock() throws Exception {
         shell.program("apt-get", """
                 echo try >> ran
                 case $(wc -l < ran) in
@@ -46,7 +46,7 @@ class AptScriptTest {
     }
 
     @Test
-    void what_a_broken_off_dpkg_left_is_finished_first() throws Exception {
+    void completes_an_interrupted_dpkg_run_first() throws Exception {
         shell.program(
                 "apt-get", "[ -e configured ] && exit 0; echo 'E: dpkg was interrupted, you must run dpkg'; exit 100");
 
@@ -55,7 +55,7 @@ class AptScriptTest {
     }
 
     @Test
-    void any_other_failure_ends_it_at_once_with_what_apt_said() throws Exception {
+    void exits_immediately_with_the_apt_output_on_any_other_failure() throws Exception {
         shell.program("apt-get", "echo try >> ran; echo 'E: Unable to locate package docker.io'; exit 100");
 
         Ended ended = run("apt update || exit 1\necho not reached\n");

@@ -30,7 +30,7 @@ class DebianPackagesTest {
         "raspbian, systemd, apt-get, false",
         "debian, systemd, '', false",
     })
-    void they_are_for_debian_and_ubuntu_whoever_starts_services(String system, String init, String tool, boolean fits) {
+    void supports_debian_and_ubuntu_with_a_known_init_system(String system, String init, String tool, boolean fits) {
         assertThat(packages.fits(facts(system, init, tool, false))).isEqualTo(fits);
     }
 
@@ -46,7 +46,7 @@ class DebianPackagesTest {
         "28.5, 5:28.5.2-1, true",
         "5:28.5.2-1, 5:28.5.2-1, true",
     })
-    void a_version_is_asked_for_by_its_beginning(String wanted, String version, boolean fits) {
+    void matches_a_version_by_prefix(String wanted, String version, boolean fits) {
         assertThat(packages.fits(wanted, version)).isEqualTo(fits);
     }
 
@@ -67,7 +67,7 @@ class DebianPackagesTest {
     }
 
     @Test
-    void the_program_for_people_is_installed_where_it_is_a_package_of_its_own() {
+    void installs_the_cli_if_it_is_a_separate_package() {
         assertThat(packages.install(Optional.of("26.1.5+dfsg1-9+b11"), TRIXIE).line())
                 .contains("docker.io=26.1.5+dfsg1-9+b11 docker-cli=26.1.5+dfsg1-9+b11 iptables");
         assertThat(packages.install(Optional.empty(), TRIXIE).line())
@@ -77,7 +77,7 @@ class DebianPackagesTest {
     }
 
     @Test
-    void young_lists_are_taken_as_they_are_unless_they_must_be_new() {
+    void keeps_recent_indexes_unless_an_update_is_forced() {
         HostFacts facts = facts("debian", "systemd", "apt-get", false);
 
         assertThat(packages.prepare(facts, false).line())
@@ -87,14 +87,14 @@ class DebianPackagesTest {
     }
 
     @Test
-    void cloud_init_is_waited_for_where_there_is_one() {
+    void waits_for_cloud_init_if_it_is_installed() {
         assertThat(packages.prepare(facts("ubuntu", "systemd", "apt-get", true), true)
                         .line())
                 .contains("cloud-init status --wait");
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         assertThat(packages.offer().line()).isEqualTo("apt-cache madison docker.io docker-cli");
         assertThat(packages.offer().changes()).isFalse();
         assertThat(packages.came().changes()).isFalse();

@@ -25,7 +25,7 @@ class DockerPackagesTest {
     private final DockerPackages packages = new DockerPackages(DockerRepository.USUAL, bookworm);
 
     @Test
-    void each_package_is_installed_in_an_exact_version_and_held_while_the_distributions_go() {
+    void installs_and_holds_exact_versions_and_removes_the_distribution_packages() {
         assertThat(packages.install(Optional.of("5:28.5.1-1~debian.12~bookworm"), OFFER)
                         .line())
                 .contains(
@@ -39,13 +39,13 @@ class DockerPackagesTest {
     }
 
     @Test
-    void the_newest_is_installed_where_no_version_is_asked_for() {
+    void installs_the_newest_version_by_default() {
         assertThat(packages.install(Optional.empty(), OFFER).line())
                 .contains("docker-ce=5:28.5.2-1~debian.12~bookworm", "docker-ce-cli=5:28.5.2-1~debian.12~bookworm");
     }
 
     @Test
-    void apt_is_told_of_dockers_repository_for_the_system_and_of_the_one_key_that_may_sign_it() {
+    void adds_the_docker_repository_with_a_pinned_signing_key() {
         assertThat(AptRepository.of(new DockerRepository("test", "", ""), facts("ubuntu", "noble"))
                         .list())
                 .isEqualTo("""
@@ -65,7 +65,7 @@ class DockerPackagesTest {
     }
 
     @Test
-    void a_mirror_has_an_address_and_a_key_of_its_own() {
+    void a_mirror_has_its_own_url_and_key() {
         DockerPackages mirror = new DockerPackages(
                 new DockerRepository(
                         "stable",
@@ -95,12 +95,12 @@ class DockerPackagesTest {
         "~> 28.5.1, 5:28.6.0-1~debian.12~bookworm, false",
         "~>28.5.10, 5:28.5.9-1~debian.12~bookworm, false",
     })
-    void a_version_is_asked_for_by_its_beginning_or_as_a_range(String wanted, String version, boolean fits) {
+    void matches_a_version_by_prefix_or_range(String wanted, String version, boolean fits) {
         assertThat(packages.fits(wanted, version)).isEqualTo(fits);
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         assertThat(packages.offer().line()).isEqualTo("apt-cache madison docker-ce docker-ce-cli containerd.io");
         assertThat(packages.offer().changes()).isFalse();
         assertThat(packages.came().changes()).isFalse();

@@ -32,13 +32,13 @@ class OfflinePackagesTest {
             new OfflinePackages(new InstallerFile("site.skepbundle!/docker.io 26.1.5", false, SUM));
 
     @Test
-    void they_are_for_debian_and_ubuntu() {
+    void supports_debian_and_ubuntu() {
         assertThat(packages.fits(facts("debian", "apt-get"))).isTrue();
         assertThat(packages.fits(facts("rocky", "dnf"))).isFalse();
     }
 
     @Test
-    void they_are_brought_once_and_unpacked_only_with_their_sum() {
+    void uploads_the_packages_once_and_verifies_them_before_extracting() {
         assertThat(packages.brings()).hasValueSatisfying(file -> {
             assertThat(file.there()).isEqualTo("/var/lib/skep/archives/packages-0123456789abcdef.tar");
             assertThat(file.known().line()).isEqualTo("test -e " + FOLDER + "/apt.conf");
@@ -52,7 +52,7 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void apt_is_asked_for_what_was_brought_and_for_nothing_else() {
+    void queries_only_the_uploaded_packages() {
         assertThat(packages.offer().line())
                 .isEqualTo(
                         "APT_CONFIG=" + FOLDER
@@ -63,7 +63,7 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void the_engine_is_installed_from_them_and_where_it_came_from_is_kept() {
+    void installs_from_the_uploaded_packages_and_links_their_directory() {
         assertThat(packages.install(Optional.empty(), OFFER).line())
                 .startsWith("APT_CONFIG=" + FOLDER + "/apt.conf sh -c ")
                 .contains("docker.io=26.1.5+dfsg1-9 docker-cli=26.1.5+dfsg1-9 iptables ca-certificates")
@@ -74,7 +74,7 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void what_the_engine_stands_on_is_installed_as_it_was_brought_though_an_older_one_would_do() {
+    void pins_containerd_and_runc_to_the_uploaded_versions() {
         String offer = OFFER + """
                 containerd | 1.7.24-1 | file:%1$s ./ Packages
                       runc | 1.1.15-1 | file:%1$s ./ Packages
@@ -88,7 +88,7 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void an_engine_that_came_from_elsewhere_since_is_another_one() throws Exception {
+    void detects_an_engine_that_was_replaced_from_another_source() throws Exception {
         LocalShell shell = new LocalShell(folder);
         Path mine = Files.createDirectories(folder.resolve("packages/0123456789abcdef"));
         Files.writeString(mine.resolve("Packages"), "Package: docker.io\nVersion: 26.1.5+dfsg1-9\n");
@@ -105,11 +105,11 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void a_repository_that_could_not_be_written_whole_is_made_again() throws Exception {
+    void rebuilds_a_partially_written_repository() throws Exception {
         LocalShell shell = new LocalShell(folder);
         shell.program("apt-get", "echo \"asking $APT_CONFIG\"");
         shell.program("dpkg-deb", "echo 'Package: docker.io'");
-        // It writes nothing, as on a full disk; what it prints of files the script needs all the time.
+        // Make cat fail when it writes from stdin, as on a full disk. The script still needs it to read files.
         shell.program("cat", "[ $# = 0 ] || exec /bin/cat \"$@\"\nexit 1");
         Files.writeString(folder.resolve("docker.io_1_all.deb"), "engine");
         assertThat(shell.run("tar -cf packed.tar docker.io_1_all.deb").exit()).isZero();
@@ -133,7 +133,7 @@ class OfflinePackagesTest {
     }
 
     @Test
-    void dockers_own_packages_take_the_place_of_the_distributions() {
+    void installs_docker_ce_if_the_uploaded_packages_contain_it() {
         String dockers = """
                     docker-ce | 5:28.5.2-1 | file:%1$s ./ Packages
                 docker-ce-cli | 5:28.5.2-1 | file:%1$s ./ Packages

@@ -52,7 +52,7 @@ class BundledEngineTest {
     private String sum = "";
 
     @BeforeEach
-    void a_bundle_and_a_host_without_an_engine() throws Exception {
+    void createBundleAndHost() throws Exception {
         PlayedPrograms.engine(folder.resolve("docker-28.5.2.tgz"));
         sum = FileDigest.of(folder.resolve("docker-28.5.2.tgz")).sha256();
         pack(new Engine.Archive(folder.resolve("docker-28.5.2.tgz")), "redis:7");
@@ -66,7 +66,7 @@ class BundledEngineTest {
     }
 
     @Test
-    void the_plan_says_what_is_in_the_bundle() throws Exception {
+    void the_plan_includes_the_bundle_contents() throws Exception {
         PinnedSpec pinned = pinned(Optional.empty());
 
         assertThat(pinned.said()).isEmpty();
@@ -77,7 +77,7 @@ class BundledEngineTest {
     }
 
     @Test
-    void archives_beside_the_bundle_stay_as_they_are_written() {
+    void keeps_existing_preload_entries_unchanged() {
         Value secret = new Value.Secret(Values.text("web.tar"), new Value.Source("var.file", Entries.NONE));
         Entries written = SPEC.with("preload", new Value.Items(List.of(secret)));
 
@@ -86,7 +86,7 @@ class BundledEngineTest {
     }
 
     @Test
-    void the_engine_and_the_images_are_brought_and_then_nothing_is_left_to_do() throws Exception {
+    void uploads_the_engine_and_images_and_then_plans_no_changes() throws Exception {
         Entries exact = SPEC.overlaidWith(pinned(Optional.empty()).exactly());
         engine.host.answers(PresentImages.COMMAND, 0, "");
         engine.host.answers("docker load", () -> {
@@ -107,7 +107,7 @@ class BundledEngineTest {
     }
 
     @Test
-    void another_engine_in_a_bundle_of_the_same_name_is_a_difference() throws Exception {
+    void detects_a_different_engine_in_a_bundle_with_the_same_name() throws Exception {
         engine.binary("27.5.1").restarted();
         engine.host.answers("readlink", 1, "").answers(PresentImages.COMMAND, 0, "");
 
@@ -116,21 +116,20 @@ class BundledEngineTest {
     }
 
     @Test
-    void a_damaged_bundle_is_refused_at_its_line_before_anything_is_done() throws Exception {
+    void rejects_a_corrupt_bundle_with_its_location_before_making_changes() throws Exception {
         byte[] bytes = Files.readAllBytes(folder.resolve("site.skepbundle"));
         bytes[100] ^= 1;
         Files.write(folder.resolve("site.skepbundle"), bytes);
 
         assertThat(problem(Optional.empty()))
-                .startsWith("engine.real (main.hcl:7:3): " + folder.resolve("site.skepbundle")
-                        + " is damaged: docker-28.5.2.tgz in it ");
+                .startsWith("engine.real (main.hcl:7:3): " + folder.resolve("site.skepbundle") + " is corrupt: part docker-28.5.2.tgz ");
         Entries exact = SPEC.overlaidWith(pinned(Optional.empty()).exactly());
-        assertThatThrownBy(() -> new InstallEngine(ENGINE, exact).run(world)).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> new InstallEngine(ENGINE, exact).run(world)).hasMessageContaining("is corrupt");
         assertThat(engine.host.changes()).noneMatch(line -> line.contains(".tgz 0600") || line.contains("tar -x"));
     }
 
     @Test
-    void a_bundle_without_an_engine_or_for_other_hosts_or_none_at_all_is_refused() throws Exception {
+    void rejects_a_bundle_that_is_missing_has_no_engine_or_has_the_wrong_architecture() throws Exception {
         pack(new Engine.None(), "redis:7");
         assertThat(problem(Optional.empty())).endsWith("has images only, and no engine that could be installed.");
 
@@ -144,11 +143,11 @@ class BundledEngineTest {
         assertThat(problem(Optional.empty())).endsWith(" is for amd64, and the host is riscv64.");
 
         Files.delete(folder.resolve("site.skepbundle"));
-        assertThat(problem(Optional.empty())).endsWith("there is no file " + folder.resolve("site.skepbundle") + ".");
+        assertThat(problem(Optional.empty())).endsWith(folder.resolve("site.skepbundle") + " does not exist.");
     }
 
     @Test
-    void once_all_is_installed_the_file_may_be_gone() throws Exception {
+    void the_bundle_is_not_needed_after_installation() throws Exception {
         Entries exact = SPEC.overlaidWith(pinned(Optional.empty()).exactly());
         engine.binary("28.5.2").restarted();
         engine.host.answers(PresentImages.COMMAND, 0, "");
@@ -161,7 +160,7 @@ class BundledEngineTest {
     }
 
     @Test
-    void a_bundle_needs_its_file_and_a_word_on_where_the_engine_comes_from() {
+    void a_bundle_requires_a_file_and_an_explicit_source() {
         assertThat(Specs.problems(Entries.of(Map.of("source", Values.text("bundle")))))
                 .singleElement()
                 .asString()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With what dnf 4.24, dnf5 5.4 and yum 3.4 print. */
+/** Tests the installer against output from dnf 4.24, dnf5 5.4 and yum 3.4. */
 class RpmPackagesTest {
 
     private static final String DNF4 = """
@@ -51,7 +51,7 @@ class RpmPackagesTest {
     private final EngineInstaller amazon = of("amzn", "2", "yum");
 
     @Test
-    void versions_are_those_of_the_engine_newest_first() {
+    void lists_engine_versions_newest_first() {
         assertThat(rocky.versions(DNF4)).containsExactly("29.1.3-1.el9", "28.5.2-1.el9", "26.1.4-1.el9");
         assertThat(fedora.versions(DNF5)).containsExactly("29.0.4-1.fc43", "28.5.1-1.fc43");
         assertThat(amazon.versions(YUM)).containsExactly("25.0.8-1.amzn2.0.4", "20.10.25-1.amzn2.0.5");
@@ -59,7 +59,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void a_version_is_asked_for_by_its_beginning() {
+    void matches_a_version_by_prefix() {
         assertThat(rocky.fits("28.5", "28.5.2-1.el9")).isTrue();
         assertThat(rocky.fits("28", "28.5.2-1.el9")).isTrue();
         assertThat(rocky.fits("28.5.2-1.el9", "28.5.2-1.el9")).isTrue();
@@ -67,7 +67,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void the_exact_version_is_installed_and_what_is_there_in_the_end_is_locked() {
+    void installs_the_exact_version_and_locks_the_installed_packages() {
         assertThat(rocky.install(Optional.of("28.5.2-1.el9"), DNF4).line())
                 .isEqualTo("sh -c '" + """
                         tool=$(command -v dnf || command -v yum) || exit 1
@@ -86,7 +86,7 @@ class RpmPackagesTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 1"})
-    void an_engine_that_is_there_is_locked_again_whatever_came_of_its_upgrade(int upgrade, int exit) throws Exception {
+    void locks_the_engine_again_whether_or_not_the_upgrade_succeeds(int upgrade, int exit) throws Exception {
         LocalShell shell = new LocalShell(folder);
         shell.program("dnf", "echo \"$*\" >> ran; case $* in *' install '*) exit " + upgrade + ";; esac");
         shell.program("rpm", "echo docker-ce; echo 'package runc is not installed'");
@@ -97,7 +97,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void dockers_packages_may_come_from_a_mirror_and_are_there_for_a_system_that_has_its_own_too() {
+    void installs_docker_packages_from_a_mirror_even_if_the_distribution_has_its_own() {
         DockerRepository mirror =
                 new DockerRepository("test", "https://mirror.example.org/fedora/", "0123 4567".repeat(5));
         HostFacts system = facts("fedora", "43", "dnf");
@@ -116,7 +116,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void the_program_for_people_is_installed_where_it_is_a_package_of_its_own() {
+    void installs_the_cli_if_it_is_a_separate_package() {
         assertThat(fedora.install(Optional.of("29.0.4-1.fc43"), DNF5).line())
                 .contains("-y install moby-engine-29.0.4-1.fc43 docker-cli-29.0.4-1.fc43 &&");
         assertThat(fedora.install(Optional.empty(), DNF5).line()).contains("-y install moby-engine docker-cli &&");
@@ -125,7 +125,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void dockers_repository_is_made_known_where_the_system_has_no_engine() {
+    void adds_the_docker_repository_if_the_distribution_has_no_engine() {
         assertThat(rocky.prepare(facts("rocky", "9.6", "dnf"), false).line())
                 .contains(
                         "url=https://download.docker.com/linux/centos\n",
@@ -150,7 +150,7 @@ class RpmPackagesTest {
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         assertThat(rocky.offer().line()).contains("-q -C list --showduplicates docker-ce docker-ce-cli");
         assertThat(rocky.offer().changes()).isFalse();
         assertThat(rocky.came().line()).isEqualTo("rpm -q docker-ce");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The lines as a shell runs them, with a real gpg and keys of the test's own, in a folder in place of the host's root. */
+/** Runs the script in a real shell with real gpg and test keys. A temporary directory stands in for the host's root. */
 class RpmRepositoryTest {
 
     private static final String RIGHT = "9E0A1E09B2DF90281DC55BE03A44CC103F3BC19F";
@@ -25,7 +25,7 @@ class RpmRepositoryTest {
     Path root;
 
     @BeforeEach
-    void a_host() throws IOException {
+    void setUpHost() throws IOException {
         Files.createDirectories(root.resolve("etc/yum.repos.d"));
         new LocalShell(root).program("curl", """
                 while [ "$1" != -o ]; do shift; done
@@ -34,7 +34,7 @@ class RpmRepositoryTest {
     }
 
     @Test
-    void a_key_with_the_right_fingerprint_is_taken_once_and_named_in_the_repositorys_file() throws Exception {
+    void downloads_a_trusted_key_once_and_references_it_in_the_repo_file() throws Exception {
         Files.writeString(root.resolve("served"), key("right.asc"));
 
         assertThat(run()).isEqualTo("exit 0\n");
@@ -49,7 +49,7 @@ class RpmRepositoryTest {
     }
 
     @Test
-    void another_key_is_refused_also_beside_the_right_one() throws Exception {
+    void rejects_an_untrusted_key_even_alongside_the_trusted_one() throws Exception {
         Files.writeString(root.resolve("served"), key("wrong.asc"));
         assertThat(run())
                 .contains(

@@ -22,7 +22,7 @@ class InstallScriptTest {
     private static final InstallerFile ADDRESS = new InstallerFile("https://get.example.org/", true, "ab".repeat(32));
 
     @Test
-    void it_is_run_with_the_version_that_is_asked_for_and_only_with_its_sum() {
+    void verifies_the_script_and_runs_it_with_the_requested_version() {
         InstallScript script = new InstallScript(ADDRESS, "28.5");
 
         assertThat(script.prepare(facts(true), false).line())
@@ -37,7 +37,7 @@ class InstallScriptTest {
     }
 
     @Test
-    void one_that_failed_half_way_is_known_as_the_engines_source_and_runs_again() throws Exception {
+    void a_partially_failed_script_counts_as_the_origin_and_runs_again() throws Exception {
         LocalShell shell = new LocalShell(folder);
         InstallScript script = new InstallScript(FILE, "");
         Files.writeString(folder.resolve("install-abababababababab.sh"), "[ -e mended ]");
@@ -60,7 +60,7 @@ class InstallScriptTest {
     }
 
     @Test
-    void a_script_of_this_machine_is_brought_and_may_install_any_version() {
+    void uploads_a_local_script_and_accepts_any_version() {
         InstallScript script = new InstallScript(FILE, "");
 
         assertThat(script.brings())

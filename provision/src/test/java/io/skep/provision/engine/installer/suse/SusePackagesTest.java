@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With what zypper 1.14 prints. */
+/** Tests the installer against output from zypper 1.14. */
 class SusePackagesTest {
 
     private static final String FOUND = """
@@ -27,7 +27,7 @@ class SusePackagesTest {
     private final SusePackages packages = new SusePackages();
 
     @Test
-    void versions_are_called_as_the_engine_calls_itself() {
+    void reports_versions_in_the_engine_notation() {
         assertThat(packages.versions(FOUND)).containsExactly("28.5.1-ce-1.1", "28.3.3-ce-1.1");
         assertThat(packages.versions("No matching items found.\n")).isEmpty();
         assertThat(packages.fits("28.3", "28.3.3-ce-1.1")).isTrue();
@@ -61,7 +61,7 @@ class SusePackagesTest {
     }
 
     @Test
-    void lists_are_renewed_by_force_only_where_they_must_be_new() {
+    void forces_an_index_refresh_only_on_request() {
         HostFacts leap =
                 new HostFacts("opensuse-leap", "15.6", "", "x86_64", "systemd", 2, "zypper", "6.4", 1, 1, false, false);
 
@@ -70,7 +70,7 @@ class SusePackagesTest {
     }
 
     @Test
-    void only_reading_commands_read() {
+    void queries_are_read_only() {
         assertThat(packages.offer().line())
                 .isEqualTo("zypper --non-interactive --quiet --no-refresh search -s --match-exact docker");
         assertThat(packages.offer().changes()).isFalse();
