@@ -9,14 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A live swarm as a topology would ask for it.
+ * A running swarm, described as the topology blocks that would configure it.
  *
- * @param swarm its settings; empty where the hosts are in a legacy swarm only
- * @param nodes the blocks {@code swarm} of its hosts, by the host's address
- * @param legacy the blocks {@code legacy_swarm} of hosts that are in one, by the host's address
- * @param objects networks, secrets, configs and services, in the order in which they need each other
- * @param members all nodes, also those that are none of the known hosts
- * @param left what stays outside the topology, one sentence each
+ * @param swarm the swarm's settings; empty if the hosts are only in a legacy swarm
+ * @param nodes the {@code swarm} block of each host, by host address
+ * @param legacy the {@code legacy_swarm} block of each host that is in a legacy swarm, by host address
+ * @param objects the networks, secrets, configs and services, in dependency order
+ * @param members all nodes, including those that match no known host
+ * @param left one sentence for each thing that cannot be adopted
  */
 public record LiveSwarm(
         Optional<AdoptedResource> swarm,
@@ -26,7 +26,7 @@ public record LiveSwarm(
         List<SwarmMember> members,
         List<String> left) {
 
-    /** The blocks to be written into those of the hosts: what each is in the swarm, and in a legacy one. */
+    /** Returns the {@code swarm} and {@code legacy_swarm} blocks to nest in each host's block, by host address. */
     public SortedMap<Address, List<AdoptedResource>> blocks() {
         TreeMap<Address, List<AdoptedResource>> blocks = new TreeMap<>();
         for (SortedMap<Address, AdoptedResource> all : List.of(nodes, legacy)) {

@@ -33,7 +33,10 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks the hosts which of them are in a swarm, and a manager for all that is in it. Changes nothing; used by one thread. */
+/**
+ * Discovers a running swarm for adoption: queries each host for its membership, then one manager for the swarm's
+ * objects. Read-only and not thread-safe.
+ */
 public final class LiveSwarmReader {
 
     private final ReadContext window;
@@ -48,9 +51,10 @@ public final class LiveSwarmReader {
     }
 
     /**
-     * The swarm that these hosts are in, and the legacy swarm where there is one; what does not answer is left, and said so.
+     * Reads the swarm and any legacy swarm that the hosts belong to. Unreachable hosts are listed as skipped.
      *
-     * @throws UserError where none of them answers as a manager or is in a legacy swarm, or the managers are of several swarms
+     * @throws UserError if no reachable host is a manager or in a legacy swarm, or if the managers belong to different
+     *     swarms
      */
     public static LiveSwarm of(ReadContext window, Collection<Address> hosts) throws RemoteException, InterruptedException {
         LiveSwarmReader reading = new LiveSwarmReader(window);
@@ -73,18 +77,17 @@ public final class LiveSwarmReader {
                 return;
             }
             if (told.leaderless()) {
-                left.add(host + " manages a swarm that has no leader, and cannot tell which one");
+                left.add(host + " is a manager of a swarm that has no leader, so it cannot report the swarm's ID");
                 return;
             }
             Optional<String> other = membership.map(Membership::clusterId).filter(id -> !id.equals(told.clusterId()));
             if (other.isPresent()) {
-                throw new UserError(host + " manages the swarm " + told.clusterId() + ", another host the swarm "
-                        + other.get() + ". A topology has one swarm: leave the hosts of one of them out");
+                throw new UserError(host + " manages swarm " + told.clusterId() + ", but another host manages swarm " + other.get() + ". A topology has only one swarm. Omit the hosts of one of them");
             }
             manager = manager.or(() -> Optional.of(engine));
             membership = membership.or(() -> Optional.of(told));
         } catch (RemoteException silent) {
-            left.add(host + " does not answer: " + ErrorText.of(silent));
+            left.add(host + " is unreachable: " + ErrorText.of(silent));
         }
     }
 
@@ -94,8 +97,7 @@ public final class LiveSwarmReader {
 
     private LiveSwarm read(SortedMap<Address, AdoptedResource> legacy) throws RemoteException, InterruptedException {
         EngineReader engine = manager.orElseThrow(() -> new UserError(
-                "None of the hosts manages a swarm" + (left.isEmpty() ? "" : ": " + String.join("; ", left))
-                        + ". Name one that does (docker node ls answers there)"));
+                "None of the hosts is a swarm manager" + (left.isEmpty() ? "" : ": " + String.join("; ", left)) + ". Specify a host on which `docker node ls` succeeds"));
         TreeMap<Address, AdoptedResource> nodes = new TreeMap<>();
         List<SwarmMember> members = new ArrayList<>();
         for (ObjectNode node : NodeImporter.in(engine)) {
@@ -154,7 +156,7 @@ public final class LiveSwarmReader {
         return known;
     }
 
-    /** A name that the language can refer to. */
+    /** Returns a block name, derived from the object's name, that is a valid identifier and not yet taken. */
     private static String called(String name, Map<String, Entries> taken) {
         String plain = name.replaceAll("[^A-Za-z0-9_-]", "-");
         String called = ValuePrinter.isName(plain) ? plain : "_" + plain;
@@ -164,15 +166,14 @@ public final class LiveSwarmReader {
         return called;
     }
 
-    /** Whether the topology can have it; else it is told why it is left. */
+    /** Returns whether the object can be adopted. If it cannot, records why it is skipped. */
     private boolean takes(String kind, String name, JsonNode labels) {
         if (!OwnerLabels.unmarked(labels)) {
-            left.add(kind + " " + name + " belongs to another topology of skep ("
-                    + OwnerLabels.foreign(labels, window.ownership()).orElse("ours") + ")");
+            left.add(kind + " " + name + " belongs to another skep topology (" + OwnerLabels.foreign(labels, window.ownership()).orElse("ours") + ")");
             return false;
         } else if (!ValuePrinter.isName(name)
                 || !ObjectNames.docker(Address.of(kind, name)).equals(name)) {
-            left.add(kind + " " + name + " has a name that a block of the topology cannot have");
+            left.add(kind + " " + name + " has a name that is not valid as a block name");
             return false;
         }
         return true;
@@ -181,7 +182,7 @@ public final class LiveSwarmReader {
     private void volumes(EngineReader engine) throws RemoteException, InterruptedException {
         for (JsonNode volume : engine.get(ApiPath.to("/volumes")).path("Volumes")) {
             if (volume.has("ClusterVolume")) {
-                left.add("cluster volume " + volume.path("Name").asString("") + " cannot be taken up");
+                left.add("cluster volume " + volume.path("Name").asString("") + " cannot be adopted");
             }
         }
     }

@@ -4,9 +4,9 @@ import io.skep.plans.resource.Address;
 import java.util.Optional;
 
 /**
- * A node of the swarm, as its managers know it.
+ * A swarm node, as the managers report it.
  *
- * @param address where the managers reach it; empty where they do not say
- * @param host the host that it is; empty where it is none of the known ones
+ * @param address the address at which the managers reach the node; empty if they report none
+ * @param host the matching host; empty if the node matches no known host
  */
 public record SwarmMember(String hostname, String address, String id, Optional<Address> host) {}

@@ -1,4 +1,4 @@
-/** Reads a live swarm that somebody made by hand, as the topology that would ask for it. Looks only. */
+/** Reads a swarm that skep did not create and describes it as a topology, for {@code skep adopt}. Read-only. */
 @NullMarked
 package io.skep.swarm.adopt;
 

@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** From the paths of Compose files to one model: includes, {@code extends}, and the later file merged over the earlier. */
+/**
+ * Loads Compose files into one model: resolves {@code include} and {@code extends}, and merges each file over the
+ * earlier ones.
+ */
 public final class ComposeFiles {
 
     private static final List<String> SECTIONS = List.of("services", "networks", "volumes", "secrets", "configs");
@@ -19,18 +22,18 @@ public final class ComposeFiles {
     private static final int MAX_FILES = 1000;
 
     private final ComposeReader reading;
-    private int files;
+    private int fileCount;
 
     public ComposeFiles(ComposeReader reading) {
         this.reading = reading;
     }
 
     /**
-     * The model of some files; as complete as what is wrong allows.
+     * Loads and merges the files. Errors are reported as diagnostics, and the model contains whatever could be loaded.
      *
-     * @param paths seen from the topology's folder; at least one
-     * @param variables with those of the {@code .env} beside the first file
-     * @param asked where they are asked for
+     * @param paths at least one path, relative to the topology's directory
+     * @param variables the variables, including those from the {@code .env} next to the first file
+     * @param asked the location that references the files
      */
     public Mapping model(List<String> paths, ComposeVariables variables, SourceRange asked) {
         return ComposeMerger.settled(model(paths, FilePaths.folder(paths.getFirst()), variables, asked, List.of()));
@@ -40,12 +43,12 @@ public final class ComposeFiles {
         Mapping model = new Mapping(Map.of(), asked);
         for (String path : paths) {
             if (chain.contains(path)) {
-                reading.problems().error("Circular include", path + " includes itself in the end.", asked);
+                reading.problems().error("Circular include", path + " includes itself, directly or indirectly.", asked);
                 continue;
             }
-            files++;
-            if (files > MAX_FILES) {
-                if (files == MAX_FILES + 1) {
+            fileCount++;
+            if (fileCount > MAX_FILES) {
+                if (fileCount == MAX_FILES + 1) {
                     reading.problems()
                             .error(
                                     "Too many files",
@@ -69,7 +72,7 @@ public final class ComposeFiles {
         return model;
     }
 
-    /** A file with what it includes. */
+    /** Returns the file with its {@code include} entries resolved. */
     private Mapping included(Mapping file, String folder, ComposeVariables variables, List<String> chain) {
         Mapping with = file.without("include");
         Optional<YamlNode> includes = file.get("include");
@@ -89,7 +92,7 @@ public final class ComposeFiles {
                 .map(here::of)
                 .toList();
         if (paths.isEmpty()) {
-            reading.problems().error("Nothing to include", "An include says which file: path.", include.range());
+            reading.problems().error("Missing include path", "An include must specify a file in \"path\".", include.range());
             return new Mapping(Map.of(), include.range());
         }
         String theirs = asked.text("project_directory").map(here::of).orElse(FilePaths.folder(paths.getFirst()));
@@ -108,7 +111,10 @@ public final class ComposeFiles {
         return seen;
     }
 
-    /** What is included stands beside what is written; two of one name would hide one another, so they must be the same. */
+    /**
+     * Adds the included definitions to the file's own. Two definitions with the same name must be identical, because
+     * one would otherwise hide the other.
+     */
     private Mapping imported(Mapping file, Mapping included) {
         Mapping all = file;
         for (String section : SECTIONS) {
@@ -123,8 +129,8 @@ public final class ComposeFiles {
                 if (before != null && !before.value().equals(entry.value())) {
                     reading.problems()
                             .error(
-                                    "Included twice",
-                                    "\"" + name + "\" of " + section + " is also at " + entry.place() + ".",
+                                    "Conflicting included definition",
+                                    "\"" + name + "\" in " + section + " is also defined at " + entry.place() + ".",
                                     before.place());
                 }
             });

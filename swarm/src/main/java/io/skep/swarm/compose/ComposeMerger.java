@@ -18,18 +18,22 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Merges what several files say, the later over the earlier; pure. Every value keeps the place it came from. */
+/**
+ * Merges Compose files so that later files override earlier ones. Every value keeps its source location. Has no side
+ * effects.
+ */
 public final class ComposeMerger {
-    /** The network of services that name none. */
+    /** The network of services that list no networks. */
     public static final String DEFAULT_NETWORK = "default";
 
 
     private ComposeMerger() {}
 
     /**
-     * Two mappings as one.
+     * Merges the later mapping over the earlier one.
      *
-     * @param path of both: empty for files, {@code services.web} for a service and the one it extends
+     * @param path the path of both mappings: empty for whole files, {@code services.web} for a service and the one it
+     *     extends
      */
     static Mapping of(Mapping earlier, Mapping later, String path) {
         SequencedMap<String, Entry> merged = new LinkedHashMap<>(earlier.entries());
@@ -50,7 +54,7 @@ public final class ComposeMerger {
         return new Mapping(merged, later.range());
     }
 
-    /** The same without the tags that asked for something in a merge, and without what they took out. */
+    /** Returns the mapping without its merge tags and without the entries tagged {@code !reset}. */
     static Mapping settled(Mapping mapping) {
         SequencedMap<String, Entry> settled = new LinkedHashMap<>();
         mapping.entries().forEach((key, entry) -> {
@@ -98,7 +102,7 @@ public final class ComposeMerger {
             return of(earlier, later, path);
         }
         if (before instanceof Items || after instanceof Items) {
-            // A repeated item keeps its position, but takes the place in the later file.
+            // A repeated item keeps its position in the list, but takes its source location from the later file.
             SequencedMap<String, YamlNode> all = new LinkedHashMap<>();
             Stream.concat(YamlNode.items(before).stream(), YamlNode.items(after).stream())
                     .forEach(item -> all.put(identity(item), item));
@@ -107,7 +111,7 @@ public final class ComposeMerger {
         return after;
     }
 
-    /** What a value says, regardless of where it is written. */
+    /** Returns a key that identifies a value by its content, regardless of its source location. */
     private static String identity(YamlNode value) {
         return switch (value) {
             case Scalar scalar -> scalar.text();
@@ -129,7 +133,10 @@ public final class ComposeMerger {
         return driver.isEmpty() || earlier.text("driver").orElse("").isEmpty() || driver.equals(earlier.text("driver"));
     }
 
-    /** A mapping, or a list of {@code NAME=text} as one; a name alone has no value. */
+    /**
+     * Converts a list of {@code NAME=text} items to a mapping, in which a bare name is null. Returns other values
+     * unchanged.
+     */
     public static YamlNode dictionary(YamlNode value) {
         if (!(value instanceof Items list)) {
             return value;
@@ -146,7 +153,7 @@ public final class ComposeMerger {
         return new Mapping(entries, list.range(), list.merging());
     }
 
-    /** A mapping, or a list of names as one. */
+    /** Converts a list of names to a mapping with null values. Returns other values unchanged. */
     static YamlNode names(YamlNode value) {
         if (!(value instanceof Items list)) {
             return value;
@@ -181,10 +188,12 @@ public final class ComposeMerger {
         return new Items(List.copyOf(all.values()), after.range());
     }
 
-    /** What tells two items of such a list apart. */
+    /**
+     * Returns the key that identifies an item of {@code ports}, {@code volumes}, {@code secrets} or {@code configs}.
+     */
     private static String target(YamlNode item, String key) {
         if (key.equals("ports")) {
-            // PortsLowering resolves the ports that overlap, because that takes expanding their ranges.
+            // PortsConverter resolves overlapping ports, because that requires expanding their ranges.
             return identity(item);
         }
         String text = YamlNode.text(item).orElse("");
@@ -198,7 +207,10 @@ public final class ComposeMerger {
         return target.startsWith("/") ? target : directory + target;
     }
 
-    /** The networks of a service by their keys in the file. */
+    /**
+     * Returns the networks of a service by their keys in the file. A service without {@code networks} and {@code
+     * network_mode} gets the default network.
+     */
     public static SequencedMap<String, Entry> networks(Mapping service) {
         Mapping named = service.get("networks").map(ComposeMerger::names).orElse(null) instanceof Mapping mapping
                 ? mapping

@@ -40,12 +40,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON schema of the Compose Specification ({@code compose-spec.json} of github.com/compose-spec/compose-spec, Apache-2.0), and what
- * it says of a model, each thing at its place. It is read when the first stack is.
+ * Validates a Compose model against the JSON schema of the Compose Specification ({@code compose-spec.json} from
+ * github.com/compose-spec/compose-spec, Apache-2.0) and reports each violation at its source location. The schema is
+ * loaded lazily, when the first stack is validated.
  */
 public final class ComposeSchema {
 
-    /** What its own, relative name is relative to; nothing is fetched from there. */
+    /** The base URI against which the schema's relative ID is resolved. Nothing is fetched from it. */
     private static final String HOME = "https://compose-spec.io/schema/compose_spec.json";
 
     private static final int MAX_ERRORS = 500;
@@ -57,7 +58,7 @@ public final class ComposeSchema {
         static final Schema SCHEMA = read();
 
         private static Schema read() {
-            // Its formats are Go's, so that those of the validator of the same names do not fit.
+            // The schema uses Go's formats, which differ from the validator's formats of the same names.
             SchemaRegistryConfig config = SchemaRegistryConfig.builder()
                     .formatAssertionsEnabled(false)
                     .locale(Locale.ENGLISH)
@@ -146,8 +147,7 @@ public final class ComposeSchema {
             String key = String.valueOf(error.getProperty());
             Diagnostic unknown = Diagnostic.error(
                     "Unknown key",
-                    "The Compose Specification knows no key \"" + key + "\" here"
-                            + (path.isEmpty() ? "." : ", in " + path + "."),
+                    "The Compose Specification does not allow the key \"" + key + "\" here" + (path.isEmpty() ? "." : ", in " + path + "."),
                     place);
             return NameSuggester.hint(key, names(serviceKeys)).map(unknown::withHint).orElse(unknown);
         }
@@ -155,7 +155,7 @@ public final class ComposeSchema {
                 "Invalid Compose file", (path.isEmpty() ? "The file " : "\"" + path + "\" ") + cause + ".", place);
     }
 
-    /** The keys of services and of what stands around them. */
+    /** Returns the service keys and the top-level keys, as candidates for suggestions. */
     private static Set<String> names(Set<String> serviceKeys) {
         TreeSet<String> names =
                 new TreeSet<>(List.of("services", "networks", "volumes", "secrets", "configs", "include"));

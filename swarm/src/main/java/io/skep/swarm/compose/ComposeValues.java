@@ -37,7 +37,7 @@ public final class ComposeValues {
     /** The mappings of free-form strings. */
     static final Set<String> DICTIONARIES = Set.of("driver_opts", "environment", "labels", "options", "sysctls");
 
-    /** The mappings from names that users choose to settings. */
+    /** The mappings from user-chosen names to settings. */
     private static final Set<String> NAMED = Set.of("networks", "ulimits");
 
     /** The keys whose content a swarm does not use, or that hold addresses. */

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Warns where skep reads a stack differently from {@code docker stack deploy}. Used by one thread. */
+/** Warns where skep reads a stack differently from {@code docker stack deploy}. Not thread-safe. */
 public final class DeployDifferences {
 
     static final String SUMMARY = "Differs from docker stack deploy";
@@ -54,7 +54,7 @@ public final class DeployDifferences {
         return mergedServices.contains(service);
     }
 
-    /** Records that the variable at a place replaces a value of an earlier file. */
+    /** Records that the variable at this location overrides a value from an earlier file. */
     void overrides(SourceRange place) {
         overrides.add(place);
     }
@@ -63,7 +63,7 @@ public final class DeployDifferences {
         return overrides.contains(place);
     }
 
-    /** Whether one place is in a Compose file that is merged over the file of the other. */
+    /** Returns whether the first location is in a Compose file that is merged over the file of the second. */
     public boolean isInLaterFile(SourceRange one, SourceRange other) {
         return files.contains(other.file()) && files.indexOf(one.file()) > files.indexOf(other.file());
     }

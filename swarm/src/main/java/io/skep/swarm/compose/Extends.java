@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Carries out {@code extends}: a service begins as another one, of the same file or of another. */
+/** Resolves {@code extends}, by which a service inherits from another service in the same file or in another file. */
 final class Extends {
 
     private static final String KEY = "extends";
@@ -25,7 +25,7 @@ final class Extends {
         this.variables = variables;
     }
 
-    /** A file whose services are whole. */
+    /** Returns the file with the {@code extends} of every service resolved. */
     Mapping of(Mapping file, String path) {
         Mapping services = file.mapping("services");
         if (services.entries().isEmpty()) {
@@ -56,7 +56,7 @@ final class Extends {
         Mapping rest = service.without(KEY);
         if (longer.contains(otherPath.orElse(path) + ": " + otherName)) {
             reading.problems()
-                    .error("Circular extends", "The service " + otherName + " extends itself in the end.", place);
+                    .error("Circular extends", "The service " + otherName + " extends itself, directly or indirectly.", place);
             return rest;
         }
         if (longer.size() > MAX_DEPTH) {

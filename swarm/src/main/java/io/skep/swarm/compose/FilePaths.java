@@ -10,28 +10,35 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 
-/** Paths in a Compose file begin at its folder; here they come to begin at the topology's, wherever the file is merged into. */
+/**
+ * Rebases the paths in a Compose file from the file's directory to the topology's directory, so that they stay valid
+ * when the file is merged into another.
+ */
 public final class FilePaths {
 
     private final String folder;
 
-    /** @param folder of the file, seen from the topology's */
+    /**
+     * Creates a resolver for the paths in one Compose file.
+     *
+     * @param folder the file's directory, relative to the topology's directory
+     */
     public FilePaths(String folder) {
         this.folder = folder;
     }
 
-    /** A path of the file as one that begins at the topology's folder. */
+    /** Converts a path written in the file to a path relative to the topology's directory. */
     public String of(String path) {
         return Path.of(folder).resolve(path).normalize().toString();
     }
 
-    /** The folder that a file stands in. */
+    /** Returns the directory that contains a file, or an empty string if the path has no parent. */
     public static String folder(String path) {
         Path parent = Path.of(path).getParent();
         return parent == null ? "" : parent.toString();
     }
 
-    /** The same file with all such paths. */
+    /** Returns the file with all its paths rebased. */
     Mapping of(Mapping file) {
         Mapping moved = each(file, "services", this::service);
         moved = each(moved, "configs", holder -> at(holder, "file", this::path));
@@ -81,7 +88,7 @@ public final class FilePaths {
         };
     }
 
-    /** An option may name a profile for seccomp. */
+    /** Rebases the seccomp profile paths in {@code security_opt}. */
     private YamlNode profile(YamlNode value) {
         if (value instanceof Items list) {
             return new Items(list.items().stream().map(this::profile).toList(), list.range(), list.merging());

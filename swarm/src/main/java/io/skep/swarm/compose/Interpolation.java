@@ -7,13 +7,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Variables in a text, as the Compose Specification's chapter on interpolation has them: {@code $NAME}, {@code ${NAME}}, {@code
- * ${NAME:-else}}, {@code ${NAME-else}}, {@code ${NAME:?error}}, {@code ${NAME?error}}, {@code ${NAME:+instead}}, {@code
- * ${NAME+instead}}, nested, and {@code $$} for a dollar. Pure.
+ * Expands variables in a string as the Compose Specification's chapter on interpolation defines: {@code $NAME}, {@code
+ * ${NAME}}, {@code ${NAME:-default}}, {@code ${NAME-default}}, {@code ${NAME:?error}}, {@code ${NAME?error}}, {@code
+ * ${NAME:+replacement}} and {@code ${NAME+replacement}}. References may be nested, and {@code $$} is a literal dollar
+ * sign. Performs no I/O.
  */
 final class Interpolation {
 
-    /** What is wrong with a text, as a sentence. */
+    /** Thrown when a string cannot be interpolated. The message is a full sentence for the user. */
     static final class Wrong extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -21,7 +22,7 @@ final class Interpolation {
             super(message, null, false, false);
         }
 
-        /** The sentence. */
+        /** Returns the message, never null. */
         String words() {
             return String.valueOf(getMessage());
         }
@@ -33,15 +34,17 @@ final class Interpolation {
     private static final int MAX_DEPTH = 100;
     private static final int MAX_GROWTH = 1 << 20;
 
-    /** The length of all expanded values of one file. */
+    /** The maximum total length of the expanded values of one file. */
     static final int MAX_TOTAL = 32 << 20;
 
     private final Function<String, Optional<String>> variables;
     private final Consumer<String> unset;
 
     /**
-     * @param variables the values of those that are set
-     * @param unset is told the name of one that is not, and has nothing in its place
+     * Creates an interpolation.
+     *
+     * @param variables returns a variable's value, or empty if it is not set
+     * @param unset receives the name of each variable that is not set and has no default
      */
     Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
         this.variables = variables;
@@ -52,7 +55,7 @@ final class Interpolation {
         return new Wrong("With their variables expanded, the values of a file may hold at most 32 MiB.");
     }
 
-    /** The text with its variables filled in. */
+    /** Returns the text with its variables expanded. */
     String of(String text) throws Wrong {
         return expand(text, false);
     }
@@ -79,7 +82,7 @@ final class Interpolation {
         return filled.append(text, at, text.length()).toString();
     }
 
-    /** Fills in what stands after a dollar, and gives the place behind it. */
+    /** Appends the expansion of the reference that follows a dollar sign, and returns the index after the reference. */
     private int variable(String text, int at, StringBuilder filled, boolean lenient) throws Wrong {
         if (text.startsWith("$", at)) {
             filled.append('$');
@@ -93,7 +96,7 @@ final class Interpolation {
                 filled.append('$');
                 return at;
             }
-            throw new Wrong("After a dollar must come the name of a variable; a dollar itself is written $$.");
+            throw new Wrong("A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.");
         }
         if (!braces) {
             filled.append(plain(name.group()));
@@ -151,6 +154,6 @@ final class Interpolation {
                 }
             }
         }
-        throw new Wrong("A \"${\" has no \"}\".");
+        throw new Wrong("A \"${\" has no closing \"}\".");
     }
 }

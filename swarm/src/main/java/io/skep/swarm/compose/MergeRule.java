@@ -4,21 +4,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** How two values of one key are merged, as the Compose Specification's chapter on merging has it. */
+/** How two values of the same key are merged, as the Compose Specification's chapter on merging defines. */
 enum MergeRule {
-    /** Mappings key by key, lists one after the other, else the later value. */
+    /** Mappings are merged key by key, lists are concatenated, and otherwise the later value wins. */
     USUAL,
-    /** The later value. */
+    /** The later value replaces the earlier one. */
     REPLACE,
-    /** Lists of {@code NAME=text} are mappings. */
+    /** Lists of {@code NAME=text} are merged as mappings. */
     DICTIONARY,
-    /** Lists of names are mappings without values. */
+    /** Lists of names are merged as mappings with null values. */
     NAMES,
-    /** Lists in which the later of two with the same target counts. */
+    /** Lists are concatenated, and a later item replaces an earlier one with the same target. */
     TARGETS,
-    /** Host entries in either syntax are joined. */
+    /** Host entries in either syntax are concatenated. */
     HOSTS,
-    /** What belongs to another driver goes with it. */
+    /** The values are merged if they have the same driver. Otherwise the later value replaces the earlier one. */
     DRIVER;
 
     private static final Set<String> DICTIONARIES =
@@ -47,7 +47,7 @@ enum MergeRule {
         return of(path) == DICTIONARY && path.indexOf('.') != path.lastIndexOf('.');
     }
 
-    /** The rule of a key by its path: {@code services.web.command}. */
+    /** Returns the rule for the key at a path such as {@code services.web.command}. */
     static MergeRule of(String path) {
         var service = SERVICE.matcher(path);
         if (service.matches() && IN_SERVICES.containsKey(service.group(1))) {

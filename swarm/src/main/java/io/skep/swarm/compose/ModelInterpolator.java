@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** Fills variables into every value of a file, where they are reported at their places. Keys stay as they are. */
+/**
+ * Expands the variables in every value of a Compose file and reports problems at the value's location. Keys are not
+ * interpolated.
+ */
 public final class ModelInterpolator {
 
     private final ComposeVariables variables;
@@ -23,7 +26,11 @@ public final class ModelInterpolator {
     private final DeployDifferences differences;
     private long length;
 
-    /** @param toldUnset the unset variables that were told of already */
+    /**
+     * Creates an interpolator for one file.
+     *
+     * @param toldUnset the unset variables that have already been reported
+     */
     ModelInterpolator(ComposeVariables variables, Set<String> toldUnset, Diagnostics problems, DeployDifferences differences) {
         this.variables = variables;
         this.toldUnset = toldUnset;
@@ -74,7 +81,7 @@ public final class ModelInterpolator {
             }
             return new Scalar(filled, scalar.kind(), scalar.range(), scalar.merging());
         } catch (Interpolation.Wrong wrong) {
-            problems.error("Wrong variable", wrong.words(), scalar.range());
+            problems.error("Invalid interpolation", wrong.words(), scalar.range());
             return scalar;
         }
     }
@@ -96,18 +103,16 @@ public final class ModelInterpolator {
 
     public static Diagnostic sensitiveInText(String name, SourceRange place) {
         return Diagnostic.error(
-                        "Sensitive variable in a text",
-                        "The variable " + name + " is sensitive, and a text it is filled into would stand in every"
-                                + " plan in clear.",
+                        "Sensitive variable in a string",
+                        "The variable " + name + " is sensitive. A string that interpolates it would appear in plain text in" + " every plan.",
                         place)
-                .withHint("Hand it over as a secret with \"environment: " + name
-                        + "\", or name it without a value under the service's environment.");
+                .withHint("Pass it as a secret with \"environment: " + name + "\", or list it without a value under the service's environment.");
     }
 
     private void unset(String name, SourceRange place) {
         if (toldUnset.add(name)) {
             problems.add(Diagnostic.warning(
-                    "Variable not set", "The variable " + name + " is not set; it is taken as empty.", place));
+                    "Variable not set", "The variable " + name + " is not set. skep uses an empty string.", place));
         }
     }
 }

@@ -24,7 +24,7 @@ public record PortRange(String address, Span published, Span target, String prot
             return last - first + 1;
         }
 
-        /** A single port serves every index. */
+        /** Returns the port at an index. A span of one port returns that port for every index. */
         public int at(int index) {
             return Math.min(first + index, last);
         }
@@ -47,7 +47,7 @@ public record PortRange(String address, Span published, Span target, String prot
                 : Optional.empty();
     }
 
-    /** How many ports the entry publishes. */
+    /** Returns the number of ports that the entry publishes. */
     public int count() {
         return Math.max(published.length(), target.length());
     }

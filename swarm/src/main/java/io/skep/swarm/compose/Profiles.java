@@ -8,12 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 
-/** Leaves out the services whose profiles nobody asked for; one without profiles is always there. Pure. */
+/**
+ * Removes the services whose profiles are not active. A service without profiles is always enabled. Has no side
+ * effects.
+ */
 public final class Profiles {
 
     private Profiles() {}
 
-    /** @param active the profiles asked for; {@code *} means all */
+    /**
+     * Returns the model with only the enabled services.
+     *
+     * @param active the active profiles; {@code *} activates all
+     */
     public static Mapping of(Mapping model, Collection<String> active) {
         SequencedMap<String, Entry> enabled = new LinkedHashMap<>();
         Mapping services = model.mapping("services");

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Splits a command as Docker does, with quotes and backslashes and nothing else. Pure. */
+/** Splits a command into words as Docker does, honoring only quotes and backslashes. Has no side effects. */
 public final class ShellWords {
 
     private ShellWords() {}

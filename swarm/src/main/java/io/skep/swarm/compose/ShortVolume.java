@@ -6,15 +6,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A mount in one word: {@code TARGET}, {@code SOURCE:TARGET} or {@code SOURCE:TARGET:OPTIONS}.
+ * A mount in Compose's short syntax: {@code TARGET}, {@code SOURCE:TARGET} or {@code SOURCE:TARGET:OPTIONS}.
  *
- * @param source a volume's name or a path; empty for a volume without a name
- * @param options {@code ro}, {@code nocopy}, a propagation
+ * @param source a volume name or a host path; empty for an anonymous volume
+ * @param options options such as {@code ro}, {@code nocopy} or a propagation mode
  */
 public record ShortVolume(Optional<String> source, String target, List<String> options) {
     private static final Pattern DRIVE = Pattern.compile("[a-zA-Z]:[\\\\/]");
 
-    /** With a drive letter, {@code v:/data:ro} would have no absolute target. */
+    /**
+     * Matches a one-letter volume name. If it were read as a drive letter, {@code v:/data:ro} would have no absolute
+     * target.
+     */
     private static final Pattern ONE_LETTER_VOLUME = Pattern.compile("[a-zA-Z]:/[^:]*(:[a-zA-Z,]*)?");
 
     public ShortVolume {
@@ -48,12 +51,12 @@ public record ShortVolume(Optional<String> source, String target, List<String> o
         return sections;
     }
 
-    /** Whether a source is a path of a host and no volume's name. */
+    /** Returns whether a source is a host path and not a volume name. */
     public static boolean isPath(String source) {
         return isAbsolute(source) || source.startsWith(".") || source.startsWith("~");
     }
 
-    /** Whether a path is absolute on Linux or on Windows. */
+    /** Returns whether a path is absolute on Linux or on Windows. */
     public static boolean isAbsolute(String path) {
         return path.startsWith("/")
                 || path.startsWith("\\\\")

@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Predicts what {@code docker stack deploy} makes of a value. It does not expand variables inside a default, takes operators
- * without braces too, and splits at the first kind of operator that occurs anywhere. Pure.
+ * Predicts how {@code docker stack deploy} interpolates a value. That command does not expand variables inside a
+ * default, accepts operators without braces, and splits at the first kind of operator that occurs anywhere. Has no side
+ * effects.
  */
 final class StackInterpolation {
 

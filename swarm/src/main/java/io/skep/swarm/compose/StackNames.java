@@ -11,38 +11,43 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the parts of a stack are called: {@code shop_web}, as {@code docker stack deploy} names them, and so {@code service.shop_web} in
- * plans.
+ * Names the resources of a stack as {@code docker stack deploy} does: {@code shop_web} in the swarm, and therefore
+ * {@code service.shop_web} in plans.
  *
  * @param stack the address of the stack's block
  */
 public record StackNames(Address stack) {
 
-    /** The label by which {@code docker stack} knows what belongs together. */
+    /** The label by which {@code docker stack} identifies the objects of a stack. */
     static final String NAMESPACE = "com.docker.stack.namespace";
 
-    /** The name of the stack in the swarm. */
+    /** Returns the name of the stack in the swarm. */
     String namespace() {
         return ObjectNames.docker(stack);
     }
 
-    /** The name of a part in the swarm. */
+    /** Returns the name in the swarm of the object with this key. */
     public String name(String key) {
         return namespace() + "_" + key;
     }
 
-    /** The address of a part: its name without a module's, which the address says itself. */
+    /**
+     * Returns the address of the object with this key. Its name has no module prefix, because the address includes the
+     * module.
+     */
     public Address address(String kind, String key) {
         String own = stack.name() + stack.plainKey().map(inner -> "-" + inner).orElse("");
         return new Address(stack.module(), kind, own + "_" + key, Optional.empty());
     }
 
-    /** The address of a network, secret or config of the file; one that says its own name has that alone. */
+    /**
+     * Returns the address of a network, secret or config. An explicit {@code name} is used without the stack's prefix.
+     */
     public Address address(String kind, String key, Mapping written) {
         return written.text("name").map(name -> Address.of(kind, name)).orElseGet(() -> address(kind, key));
     }
 
-    /** The address of one that is there already: only its name counts. */
+    /** Returns the address of an external object, which is identified only by its name. */
     public static Address external(String kind, String key, Mapping written) {
         return Address.of(
                 kind,
@@ -51,7 +56,7 @@ public record StackNames(Address stack) {
                         .orElse(key));
     }
 
-    /** Whether something of the file is made elsewhere. */
+    /** Returns whether a definition is {@code external}, meaning that the stack does not create the object. */
     public static boolean external(Mapping written) {
         return written.get("external")
                 .map(value -> value instanceof Mapping
@@ -59,12 +64,12 @@ public record StackNames(Address stack) {
                 .orElse(false);
     }
 
-    /** How a spec refers to an address. */
+    /** Returns the string by which a spec refers to an address. */
     public static String reference(Address address) {
         return address.module().isEmpty() ? address.name() : address.toString();
     }
 
-    /** Labels as the file writes them, and the one of the stack. */
+    /** Returns the labels from the file plus the stack's namespace label. */
     public Entries labels(Optional<YamlNode> written) {
         Map<String, String> labels = new TreeMap<>();
         written.map(ComposeMerger::dictionary).ifPresent(value -> {

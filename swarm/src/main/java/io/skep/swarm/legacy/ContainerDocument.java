@@ -11,23 +11,23 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a container of a legacy swarm is to be; pure.
+ * The desired configuration of a legacy Swarm container. Has no side effects.
  *
- * @param image its image
- * @param told what it is to do
+ * @param image the container's image
+ * @param told the container's command line
  */
 record ContainerDocument(String image, LegacyArguments told) {
 
     static final String ALWAYS = "always";
 
-    /** The host's folder of certificates, where docker-machine has it on systems with systemd. */
+    /** The bind mount of the host's certificate directory, at the path that docker-machine uses on systemd hosts. */
     static final String BIND = "/etc/docker:/etc/docker";
 
     /**
-     * As a spec asks for it.
+     * Creates the configuration for a role from a spec.
      *
-     * @param spec without later values
-     * @param address where others reach the host
+     * @param spec a spec whose values are all known
+     * @param address the address at which other hosts reach this host
      */
     static ContainerDocument of(LegacyRole part, Entries spec, String address) {
         String host = address.contains(":") ? "[" + address + "]" : address;
@@ -54,7 +54,7 @@ record ContainerDocument(String image, LegacyArguments told) {
         return Values.textOf(spec, name).orElse("");
     }
 
-    /** The body of the request that makes it. */
+    /** Returns the body of the request that creates the container. */
     ObjectNode create(Ownership ownership, Address address) {
         ObjectNode document = EngineJson.object().put("Image", image);
         told.words().forEach(document.putArray("Cmd")::add);
@@ -77,21 +77,28 @@ record ContainerDocument(String image, LegacyArguments told) {
         return document;
     }
 
-    /** In what one that is there is otherwise, as sentences; none where it may stay. */
+    /**
+     * Returns one sentence for each way in which an existing container differs. An empty list means that it can be
+     * kept.
+     */
     List<String> unlike(LegacyContainer there) {
         List<String> unlike = new ArrayList<>();
         if (!there.image().equals(image)) {
-            unlike.add(there.name() + " is of the image " + there.image());
+            unlike.add(there.name() + " uses the image " + there.image());
         }
         if (!there.told().equals(told)) {
             unlike.add(
-                    there.name() + " is told " + String.join(" ", there.told().words()));
+                    there.name() + " has the arguments " + String.join(" ", there.told().words()));
         }
         unlike.addAll(strange(there));
         return unlike;
     }
 
-    /** What no attribute of the topology says and skep would not have made so. */
+    /**
+     * Returns the ways in which a container differs from those that skep creates and that no topology attribute can
+     * express. The sentences are values of the {@code unlike} attribute, so they are part of a saved plan's
+     * fingerprint.
+     */
     static List<String> strange(LegacyContainer there) {
         List<String> strange = new ArrayList<>();
         if (!there.restart().equals(ALWAYS)) {

@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the image of legacy Swarm is told, as docker-machine tells it: {@code manage --tlsverify ... -H tcp://0.0.0.0:3376 --strategy spread
- * --advertise 10.0.0.5:3376 nodes://...}. Source: the provisioner of docker-machine, and the command line of Swarm 1.2.9.
+ * The command line of a legacy Swarm container, in the form that docker-machine uses: {@code manage --tlsverify ... -H
+ * tcp://0.0.0.0:3376 --strategy spread --advertise 10.0.0.5:3376 nodes://...}. Source: docker-machine's provisioner and
+ * the command line of Swarm 1.2.9.
  *
- * @param listen empty for an agent, as {@code strategy} is
- * @param advertise {@code address:port}
- * @param options without their dashes
- * @param unsaid flags that a topology has no word for; those of skep's own making have none
+ * @param listen the manager's listen address; empty for an agent, as is {@code strategy}
+ * @param advertise the advertised {@code address:port}
+ * @param options additional flags, without their dashes
+ * @param unsaid flags that a topology cannot express; empty for containers that skep created
  */
 record LegacyArguments(
         LegacyRole part,
@@ -34,7 +35,7 @@ record LegacyArguments(
             "--tlscert=/etc/docker/server.pem",
             "--tlskey=/etc/docker/server-key.pem");
 
-    /** Flags that take no value of their own. */
+    /** The flags that take no value. */
     private static final Set<String> SWITCHES =
             Set.of("replication", "tls", "cors", "api-enable-cors", "refresh-on-node-filter", "debug");
 
@@ -43,7 +44,7 @@ record LegacyArguments(
         unsaid = List.copyOf(unsaid);
     }
 
-    /** The words, in docker-machine's order. */
+    /** Returns the arguments in docker-machine's order. */
     List<String> words() {
         List<String> words = new ArrayList<>();
         if (experimental) {
@@ -58,23 +59,23 @@ record LegacyArguments(
         }
         words.addAll(List.of("--advertise", advertise));
         options.forEach(option -> words.add("--" + option));
-        // Where the engines are found must be the last word.
+        // The discovery URL must be the last argument.
         words.add(discovery);
         return words;
     }
 
-    /** The address that it tells, without the port. */
+    /** Returns the advertised address without its port. */
     String address() {
         int colon = advertise.lastIndexOf(':');
         return (colon < 0 ? advertise : advertise.substring(0, colon)).replaceAll("[\\[\\]]", "");
     }
 
-    /** The port that it tells; 0 where there is none. */
+    /** Returns the advertised port, or 0 if there is none. */
     int port() {
         return portOf(advertise);
     }
 
-    /** The port of a manager. */
+    /** Returns the port on which a manager listens. */
     int listenPort() {
         return portOf(listen);
     }
@@ -84,12 +85,15 @@ record LegacyArguments(
         return port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
     }
 
-    /** What a container is told, be it docker-machine's or somebody's own; empty where it is no part of a legacy swarm. */
+    /**
+     * Parses the command of a container that docker-machine or a user started. Returns empty if it is not a legacy
+     * Swarm manager or agent.
+     */
     static Optional<LegacyArguments> read(List<String> words) {
         return new Reading(words).read();
     }
 
-    /** One command line from the left to the right. */
+    /** Parses one command line from left to right. */
     private static final class Reading {
         private final Deque<String> left;
         private final List<String> unsaid = new ArrayList<>();
@@ -174,7 +178,7 @@ record LegacyArguments(
         }
 
         private void option(String name, String[] sides) {
-            // The last word is the discovery's.
+            // The last argument is the discovery URL, so it is never a flag's value.
             boolean followed = left.size() > 1 && !left.peek().startsWith("-");
             if (sides.length == 2) {
                 options.add(name + "=" + sides[1]);

@@ -6,13 +6,13 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A container of a legacy swarm, as an engine tells it, whoever made it.
+ * A legacy Swarm container as the engine reports it, regardless of who created it.
  *
- * @param told what it does
+ * @param told its parsed command line
  * @param restart the name of its restart policy
- * @param certificates whether the host's folder of certificates is mounted in it
- * @param published the ports of it that the host publishes under the same number
- * @param failed the exit code it ended with; 0 where it runs
+ * @param certificates whether the host's certificate directory is mounted in it
+ * @param published the container ports that the host publishes under the same number
+ * @param failed its exit code; 0 while it is running
  */
 record LegacyContainer(
         String id,
@@ -30,7 +30,10 @@ record LegacyContainer(
         published = List.copyOf(published);
     }
 
-    /** The part it has; empty where it is told something else than a container of legacy Swarm. */
+    /**
+     * Parses the result of inspecting a container. Returns empty if its command is not that of a legacy Swarm manager
+     * or agent.
+     */
     static Optional<LegacyContainer> of(JsonNode container) {
         JsonNode config = container.path("Config");
         JsonNode host = container.path("HostConfig");
@@ -52,7 +55,7 @@ record LegacyContainer(
                                 .flatMap(port -> port.getValue()
                                         .valueStream()
                                         .map(binding -> binding.path("HostPort").asString(""))
-                                        .filter(published -> port.getKey().equals(published + "/tcp")))
+                                        .filter(hostPort -> port.getKey().equals(hostPort + "/tcp")))
                                 .map(Integer::parseInt)
                                 .toList(),
                         runs ? 0 : state.path("ExitCode").asInt(0)));

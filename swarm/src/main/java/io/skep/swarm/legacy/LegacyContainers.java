@@ -15,17 +15,17 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The containers of legacy swarms on one host: docker-machine's, skep's and those that somebody started by hand. */
+/** Finds the legacy Swarm containers on one host, whether docker-machine, skep or a user started them. */
 final class LegacyContainers {
 
     private static final ApiPath ALL = ApiPath.to("/containers/json").with("all", "true");
 
-    /** {@code swarm}, {@code swarm:1.2.9}, {@code registry.shop:5000/docker/swarm@sha256:...}. */
+    /** Matches {@code swarm}, {@code swarm:1.2.9} and {@code registry.shop:5000/docker/swarm@sha256:...}. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?swarm(?::[^/:@]+)?(?:@.*)?");
 
     private LegacyContainers() {}
 
-    /** All of them, managers first, then by name. */
+    /** Returns all legacy Swarm containers on the engine, managers first and then by name. */
     static List<LegacyContainer> on(EngineReader engine) throws RemoteException, InterruptedException {
         List<LegacyContainer> found = new ArrayList<>();
         for (ObjectNode container : engine.list(ALL)) {
@@ -54,9 +54,9 @@ final class LegacyContainers {
     }
 
     /**
-     * The container of a part: the one that is recorded, else the one of docker-machine's name.
+     * Finds the container for a role by the ID in the state or, failing that, by the name that docker-machine uses.
      *
-     * @param recorded outputs
+     * @param recorded the resource's outputs in the state
      */
     static Optional<LegacyContainer> of(EngineReader engine, LegacyRole part, Entries recorded)
             throws RemoteException, InterruptedException {
@@ -70,7 +70,7 @@ final class LegacyContainers {
         return one(engine, part.container());
     }
 
-    /** Why a container is not ours; empty where it is. */
+    /** Returns why this topology does not own the container, or empty if it does. */
     static Optional<String> foreign(LegacyContainer container, LegacyRole part, Ownership ownership, Entries recorded) {
         return OwnerLabels.foreign(container.labels(), ownership, recorded, part.output(), container.id());
     }

@@ -8,12 +8,15 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.image.ImageName;
 import io.skep.swarm.image.Registry;
 
-/** The image of a legacy swarm's containers on one engine: loaded from an archive before, else pulled as docker-machine did. */
+/**
+ * Provides the legacy Swarm image on an engine. An image preloaded from an archive is used as is; otherwise it is
+ * pulled, as docker-machine did.
+ */
 final class LegacyImage {
 
     private LegacyImage() {}
 
-    /** Sees to it that an engine has an image; fails where it has none and no registry gives it one. */
+    /** Pulls the image unless the engine already has it. Fails if the pull fails. */
     static void provide(ApplyContext world, EngineApi engine, String image) throws RemoteException, InterruptedException {
         if (engine.find(ApiPath.to("/images", (image + "/json").split("/", -1))).isPresent()) {
             return;
@@ -23,9 +26,7 @@ final class LegacyImage {
             engine.pull(image, Registry.auth(world, new ImageName(image)));
         } catch (RemoteException refused) {
             throw new RemoteException(
-                    engine.host() + ": it has no image " + image + ", and no registry gives it one: "
-                            + ErrorText.of(refused)
-                            + ". Put it into an archive (docker save) and have the engine load that: engine { preload = [\"swarm.tar\"] }",
+                    engine.host() + ": image " + image + " is not on the engine and could not be pulled: " + ErrorText.of(refused) + ". Export it with `docker save` and preload the archive: engine { preload = [\"swarm.tar\"] }",
                     refused.retryable(),
                     refused);
         }

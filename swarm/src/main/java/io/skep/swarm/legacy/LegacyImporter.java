@@ -23,12 +23,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Legacy swarms that skep did not make: docker-machine's, or somebody's own. Changes nothing. */
+/** Imports legacy swarms that docker-machine or a user created. Read-only. */
 public final class LegacyImporter {
 
     private LegacyImporter() {}
 
-    /** What a type's own look finds once the ids are recorded. */
+    /**
+     * Returns what a refresh will observe once the IDs of the host's containers are in the state.
+     *
+     * @param typed the name or ID of one of those containers
+     */
     static Observed seen(ResourceType type, ReadContext window, RefreshTarget target, String typed) throws InterruptedException {
         Address host = target.address().as("host");
         if (window.seen(host) instanceof Observed.Absent || window.seen(host.as("engine")) instanceof Observed.Absent) {
@@ -44,8 +48,7 @@ public final class LegacyImporter {
             return new Observed.Absent();
         }
         if (found.stream().noneMatch(each -> called(each, typed))) {
-            return new Observed.Foreign("the containers of the legacy swarm there are "
-                    + found.stream().map(LegacyContainer::name).toList());
+            return new Observed.Foreign("the legacy swarm containers on the host are " + found.stream().map(LegacyContainer::name).toList());
         }
         Optional<String> twice = twice(found);
         return twice.isPresent()
@@ -65,7 +68,7 @@ public final class LegacyImporter {
                     .toList();
             if (names.size() > 1) {
                 return Optional.of(
-                        "several containers are told to " + part.command() + ": " + String.join(", ", names));
+                        "several containers run the " + part.command() + " command: " + String.join(", ", names));
             }
         }
         return Optional.empty();
@@ -80,9 +83,9 @@ public final class LegacyImporter {
     }
 
     /**
-     * The blocks {@code legacy_swarm} that would ask for what is on hosts and nobody's, by the host's address.
+     * Returns the {@code legacy_swarm} blocks that describe the unmanaged containers on the hosts, by host address.
      *
-     * @param left is told what stays outside, one sentence each
+     * @param left receives one sentence for each host that is skipped
      */
     public static SortedMap<Address, AdoptedResource> on(ReadContext window, Collection<Address> hosts, List<String> left)
             throws InterruptedException {
@@ -99,7 +102,7 @@ public final class LegacyImporter {
                     adopted.put(host, block(window, host, found));
                 }
             } catch (RemoteException silent) {
-                left.add(host + " does not tell whether it is in a legacy swarm: " + ErrorText.of(silent));
+                left.add(host + " could not be checked for a legacy swarm: " + ErrorText.of(silent));
             }
         }
         return adopted;
@@ -109,7 +112,7 @@ public final class LegacyImporter {
             throws RemoteException, InterruptedException {
         Address address = host.as(LegacyType.KIND);
         Entries nothing = NonDefaultValues.filled(LegacySchema.BLOCK, Entries.NONE);
-        // Asked for as its address is told: what is not the host's own is to be written.
+        // Set advertise_addr only if the container advertises an address other than the host's default.
         String told = found.getFirst().told().address();
         boolean own = told.equals(AdvertiseAddress.of(window, host, Entries.NONE));
         Entries like = own ? nothing : nothing.with(LegacySchema.ADVERTISE, Values.text(told));
@@ -117,7 +120,7 @@ public final class LegacyImporter {
         Entries seen = LegacyRefresher.look(window, target) instanceof Observed.Present present ? present.values() : like;
         List<String> unsaid = new ArrayList<>();
         Values.textsOf(seen, LegacySchema.UNLIKE)
-                .forEach(what -> unsaid.add(what + "; the next plan tells the difference"));
+                .forEach(what -> unsaid.add(what + "; the next plan will show the difference"));
         return new AdoptedResource(
                 address,
                 LegacySchema.BLOCK,

@@ -14,10 +14,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * What the manager of a legacy swarm says of its pool, asked from its own host: {@code docker info} of a client that is led to it. Source: the
- * status that Swarm 1.2.9 gives in {@code /info}.
+ * The cluster status that a legacy Swarm manager reports, queried from the manager's own host. It is what {@code docker
+ * info} shows to a client connected to the manager. Source: the status in Swarm 1.2.9's {@code /info} response.
  *
- * @param trouble why it did not answer; empty where it did
+ * @param trouble why the query failed; empty if it succeeded
  * @param role {@code primary} or {@code replica}
  */
 public record LegacyInfo(String trouble, String role, String strategy, List<Engine> engines) {
@@ -25,7 +25,7 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
     private static final Pattern ENGINE = Pattern.compile(" (\\S.*)");
     private static final int NO_SUCH_PROGRAM = 127;
 
-    /** An engine of the pool. */
+    /** An engine in the cluster. */
     public record Engine(String name, String address, String status) {}
 
     public LegacyInfo {
@@ -36,11 +36,14 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
         return new LegacyInfo(trouble, "", "", List.of());
     }
 
-    /** Asks; the certificate of a manager's engine is also one of a client. */
+    /**
+     * Queries the manager, authenticating with its engine's server certificate, which is also valid as a client
+     * certificate.
+     */
     static LegacyInfo of(ReadOnlyConnection host, LegacyArguments manager) throws RemoteException, InterruptedException {
         CommandResult output = host.look(command(manager));
         if (output.exit() == NO_SUCH_PROGRAM) {
-            return silent("its host has no curl to ask it with");
+            return silent("curl is not installed on its host");
         } else if (!output.ok()) {
             return silent(output.err().strip());
         }
@@ -60,7 +63,7 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
     static LegacyInfo parse(String text) {
         JsonNode status = told(text);
         if (!status.isArray()) {
-            return silent("it does not answer as the manager of a legacy swarm");
+            return silent("its response is not that of a legacy swarm manager");
         }
         TreeMap<String, String> facts = new TreeMap<>();
         List<Engine> engines = new ArrayList<>();
@@ -83,7 +86,7 @@ public record LegacyInfo(String trouble, String role, String strategy, List<Engi
     private static JsonNode told(String text) {
         try {
             JsonNode info = EngineJson.parse(text);
-            // Before 1.1 it stood where engines tell of their storage.
+            // Before Swarm 1.1, the status was in the field that engines use for their storage driver.
             return info.path("SystemStatus").isArray() ? info.path("SystemStatus") : info.path("DriverStatus");
         } catch (IllegalArgumentException notJson) {
             return MissingNode.getInstance();

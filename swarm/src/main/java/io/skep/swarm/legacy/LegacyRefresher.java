@@ -21,10 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Looks at the containers of one host, and says what is there in the words of the topology. */
+/** Reads the legacy Swarm containers of one host and reports them as the attributes of a {@code legacy_swarm} block. */
 final class LegacyRefresher {
 
-    /** What an engine of before 23.0 keeps its networks in, which docker-machine's users set beside legacy Swarm. */
+    /**
+     * The output for the store in which engines before 23.0 keep their networks. docker-machine users configured it
+     * along with legacy Swarm.
+     */
     static final String CLUSTER_STORE = "cluster_store";
 
     private final ReadContext window;
@@ -60,11 +63,12 @@ final class LegacyRefresher {
             if (why.isEmpty()) {
                 ours.put(part, found.get());
             } else if (foreign.isEmpty() && asked().contains(part)) {
-                // The manager's where both are: its name stands for both.
+                // If both containers are foreign, report the manager, whose name imports both.
                 foreign = Optional.of(foreign(engine, found.get(), why.get()));
             }
         }
-        // What is to go altogether goes, whoever took the other name meanwhile.
+        // A resource that is being destroyed is still present, even if a foreign container has since taken the other
+        // name.
         boolean goes = target.wanted().isEmpty() && !ours.isEmpty();
         if (foreign.isPresent() && !goes) {
             return foreign.get();
@@ -81,10 +85,9 @@ final class LegacyRefresher {
 
     private Observed foreign(EngineReader engine, LegacyContainer container, String why) {
         String remedy = OwnerLabels.unmarked(container.labels())
-                ? "; take it up (import { to = " + target.address() + ", id = \"" + container.name()
-                        + "\" }, or skep adopt), or remove it (docker rm -f " + container.name() + ")"
+                ? ". Adopt it with `skep adopt` or import { to = " + target.address() + ", id = \"" + container.name() + "\" }, or run `docker rm -f " + container.name() + "` to remove it"
                 : "";
-        return new Observed.Foreign("a container " + container.name() + " is on " + engine.host() + ": " + why + remedy);
+        return new Observed.Foreign("container " + container.name() + " already exists on " + engine.host() + ": " + why + remedy);
     }
 
     private Entries values() throws RemoteException, InterruptedException {
@@ -108,7 +111,8 @@ final class LegacyRefresher {
     private static void manager(ObservedValues seeing, Optional<LegacyContainer> manager, Entries like) {
         for (String name :
                 List.of(LegacySchema.STRATEGY, LegacySchema.LISTEN, LegacySchema.OPTIONS, LegacySchema.TLS)) {
-            // A host that is no manager tells nothing of it, and nothing comes of it there.
+            // Manager settings cannot be observed and have no effect on a host without a manager, so default to the
+            // spec.
             seeing.put(name, like.get(name));
         }
         manager.map(LegacyContainer::told)
@@ -128,7 +132,7 @@ final class LegacyRefresher {
 
     private List<String> unlike(LegacyContainer first) throws RemoteException, InterruptedException {
         List<String> unlike = new ArrayList<>();
-        // What is not wanted any more may be as it likes.
+        // The advertised address does not matter for a resource that is no longer configured.
         Optional<String> address = target.wanted().isEmpty()
                 ? Optional.empty()
                 : Optional.of(AdvertiseAddress.of(window, target.address().as("host"), target.spec()));
@@ -163,7 +167,7 @@ final class LegacyRefresher {
         return OwnerLabels.kept(target.outputs(), outputs.entries());
     }
 
-    /** What a docker client is told to reach a manager. */
+    /** Returns the URL at which a Docker client reaches the manager. */
     static String endpoint(LegacyArguments manager) {
         return "tcp://" + manager.advertise();
     }

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What a host may be in a legacy swarm; each is a container with the name that docker-machine gave it. */
+/** A role of a host in a legacy swarm. Each role runs as a container with the name that docker-machine uses. */
 public enum LegacyRole {
-    /** It schedules containers and answers for all engines of the pool. */
+    /** Schedules containers and serves the Docker API for all engines in the cluster. */
     MANAGER("swarm-agent-master", "manage"),
 
-    /** It tells the discovery that its engine is in the pool. */
+    /** Registers its engine with the discovery service. */
     AGENT("swarm-agent", "join");
 
     private final String container;
@@ -22,27 +22,27 @@ public enum LegacyRole {
         this.command = command;
     }
 
-    /** The name of its container. */
+    /** Returns the name of the role's container. */
     public String container() {
         return container;
     }
 
-    /** What the image is told to do. */
+    /** Returns the Swarm subcommand that the container runs. */
     String command() {
         return command;
     }
 
-    /** The word in a topology: {@code manager agent}. */
+    /** Returns the role's keyword in a topology: {@code manager} or {@code agent}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The output that holds its container's id. */
+    /** Returns the name of the output that holds the container's ID. */
     String output() {
         return word() + "_id";
     }
 
-    /** What a spec asks of a host, the manager first. */
+    /** Returns the roles that a spec configures, manager first. */
     static List<LegacyRole> of(Entries spec) {
         List<LegacyRole> parts = new ArrayList<>();
         boolean manager = Values.textOf(spec, LegacySchema.ROLE)

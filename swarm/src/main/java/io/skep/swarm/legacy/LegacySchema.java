@@ -9,7 +9,10 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** What may be said of a host's part in a legacy swarm: docker-machine's flags {@code --swarm*}, and what a look finds. */
+/**
+ * The schema of {@code legacy_swarm}: the equivalents of docker-machine's {@code --swarm*} flags, plus the attributes
+ * that only a refresh sets.
+ */
 public final class LegacySchema {
 
     static final String ROLE = "role";
@@ -30,7 +33,7 @@ public final class LegacySchema {
     private static final Type TEXT = new Type.Text();
     private static final Type TEXTS = new Type.ListOf(TEXT, true);
 
-    /** What may be written in the block {@code legacy_swarm} of a host. */
+    /** The attributes that a host's {@code legacy_swarm} block accepts. */
     public static final Schema BLOCK = Schema.of(
             required(
                     ROLE,
@@ -45,7 +48,7 @@ public final class LegacySchema {
                     DISCOVERY,
                     new Type.Form(
                             "(token|nodes|file|consul|etcd|zk)://.+",
-                            "a discovery such as \"nodes://10.0.0.5:2376,10.0.0.6:2376\" or \"consul://10.0.0.9:8500/swarm\""),
+                            "a discovery URL such as \"nodes://10.0.0.5:2376,10.0.0.6:2376\" or \"consul://10.0.0.9:8500/swarm\""),
                     "The discovery service URL."),
             defaulted(
                     STRATEGY,

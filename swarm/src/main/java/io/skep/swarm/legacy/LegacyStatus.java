@@ -4,13 +4,13 @@ import io.skep.plans.resource.Address;
 import java.util.Optional;
 
 /**
- * One container of a legacy swarm.
+ * The status of one legacy Swarm container.
  *
- * @param host on which it is
- * @param ours whether skep made it or took it up
- * @param strategy empty for an agent
- * @param advertise {@code address:port} that it tells the others
- * @param info what a manager says of its pool; empty for an agent
+ * @param host the host that the container is on
+ * @param ours whether skep created or adopted the container
+ * @param strategy the scheduling strategy; empty for an agent
+ * @param advertise the advertised {@code address:port}
+ * @param info the cluster status that a manager reports; empty for an agent
  */
 public record LegacyStatus(
         Address host,

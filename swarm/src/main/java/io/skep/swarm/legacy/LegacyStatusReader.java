@@ -10,12 +10,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks hosts for containers of legacy swarms, whoever made them, and the managers among these for their pools. Changes nothing. */
+/**
+ * Reads the status of the legacy Swarm containers on hosts, managed or not, and queries each manager for its cluster.
+ * Read-only.
+ */
 public final class LegacyStatusReader {
 
     private LegacyStatusReader() {}
 
-    /** Those on hosts with an engine; what does not answer tells nothing. */
+    /** Returns the status of the containers on all the hosts. Unreachable hosts are skipped. */
     public static List<LegacyStatus> of(ReadContext window, Collection<Address> hosts) throws InterruptedException {
         List<LegacyStatus> sights = new ArrayList<>();
         for (Address host : hosts) {
@@ -24,7 +27,7 @@ public final class LegacyStatusReader {
         return sights;
     }
 
-    /** Those on one host. */
+    /** Returns the status of the containers on one host, or an empty list if the host is unreachable. */
     public static List<LegacyStatus> on(ReadContext window, Address host) throws InterruptedException {
         List<LegacyStatus> sights = new ArrayList<>();
         try {
@@ -47,7 +50,7 @@ public final class LegacyStatusReader {
                         info(window, host, each)));
             }
         } catch (RemoteException silent) {
-            // Whoever asks tells of silent hosts by other means.
+            // Callers report unreachable hosts separately.
             return List.of();
         }
         return sights;
@@ -61,6 +64,6 @@ public final class LegacyStatusReader {
         return Optional.of(
                 container.running()
                         ? LegacyInfo.of(window.look(host), container.told())
-                        : LegacyInfo.silent(container.name() + " does not run"));
+                        : LegacyInfo.silent(container.name() + " is not running"));
     }
 }

@@ -27,12 +27,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Kind {@code legacy_swarm}: the part of {@code host.X} in a legacy swarm is {@code legacy_swarm.X}, as {@code docker-machine create
- * --swarm} made it. Its containers are known by skep's labels, those that were taken up by their ids.
+ * The {@code legacy_swarm} resource type. {@code legacy_swarm.X} is the membership of {@code host.X} in a legacy swarm,
+ * set up as {@code docker-machine create --swarm} did. Containers are recognized by skep's labels or, if adopted, by
+ * their IDs.
  */
 public final class LegacyType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The resource kind in addresses. */
     public static final String KIND = "legacy_swarm";
 
     private static final Set<String> OF_MANAGERS =
@@ -40,12 +41,12 @@ public final class LegacyType implements ResourceType {
     private static final Set<String> OF_AGENTS = Set.of(LegacySchema.JOIN_OPTIONS, LegacySchema.ENGINE_PORT);
 
     /**
-     * What a host's block {@code legacy_swarm} asks for.
+     * Creates the resource for a host's {@code legacy_swarm} block.
      *
-     * @param host the address of kind {@code host}
-     * @param body the block, fit for {@link LegacySchema#BLOCK}
-     * @param needs of the host's block: its discovery may be made of other hosts' addresses
-     * @param place where it is written
+     * @param host the host's address
+     * @param body the block's values, conforming to {@link LegacySchema#BLOCK}
+     * @param needs the dependencies of the host's block; the discovery URL may contain other hosts' addresses
+     * @param place the block's source location
      */
     public static Resource resource(Address host, Entries body, SortedSet<Address> needs, String place) {
         TreeSet<Address> all = new TreeSet<>(needs);
@@ -55,7 +56,10 @@ public final class LegacyType implements ResourceType {
         return new Resource(host.as(KIND), spec, all, place);
     }
 
-    /** Whether a host's block makes it a manager that asks other engines with its own engine's certificate. */
+    /**
+     * Returns whether a host's block configures a manager that connects to other engines with its own engine's
+     * certificate.
+     */
     public static boolean asksEngines(Entries host) {
         return host.get(KIND) instanceof Entries block
                 && LegacyRole.of(block).contains(LegacyRole.MANAGER)
@@ -82,7 +86,9 @@ public final class LegacyType implements ResourceType {
         return LegacyRefresher.look(window, target);
     }
 
-    /** What docker-machine or somebody else started on the host, where one of the containers is called what was typed. */
+    /**
+     * Adopts the containers that docker-machine or a user started on the host, if one of them has the given name or ID.
+     */
     @Override
     public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(LegacyImporter.seen(this, window, target, id));
@@ -123,7 +129,7 @@ public final class LegacyType implements ResourceType {
                 LegacyRole.of(before).stream()
                         .<Step>map(part -> new RemoveLegacyContainer(address, part.word()))
                         .toList();
-            // The engine gives its delete and its create one by one.
+            // The planner requests the delete and the create of a replacement separately.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
@@ -134,7 +140,10 @@ public final class LegacyType implements ResourceType {
                 .toList();
     }
 
-    /** The parts that differences are about; all of them where none is seen, for then a change was broken off. */
+    /**
+     * Returns the roles that the differences affect. Returns all roles if there are no differences, which means that an
+     * earlier change was interrupted.
+     */
     private static List<LegacyRole> touched(List<LegacyRole> wanted, List<Difference> differences) {
         Set<String> names = differences.stream()
                 .map(difference -> difference.path().split("[.\\[]", 2)[0])

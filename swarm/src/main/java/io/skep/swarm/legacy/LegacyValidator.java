@@ -7,16 +7,16 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** What is wrong with a block {@code legacy_swarm} beyond its schema. */
+/** Validates the rules of a {@code legacy_swarm} block that its schema cannot express. */
 public final class LegacyValidator {
 
     private LegacyValidator() {}
 
     /**
-     * Tells the item's problems.
+     * Reports the block's errors to the host's diagnostics.
      *
-     * @param item the host
-     * @param block the block in it
+     * @param item the host block
+     * @param block the {@code legacy_swarm} block nested in it
      */
     public static void of(EvaluatedBlock item, Entries block) {
         boolean agentOnly = Values.textOf(block, LegacySchema.ROLE)
@@ -26,9 +26,9 @@ public final class LegacyValidator {
             error(
                     item,
                     LegacySchema.AGENT,
-                    "An agent that is none",
-                    "has the role agent and is to be no agent.",
-                    "Take agent = false out, or the whole block.");
+                    "Conflicting legacy swarm settings",
+                    "has role = \"agent\" but also agent = false.",
+                    "Remove agent = false, or remove the whole block.");
         }
         for (String name : List.of(LegacySchema.OPTIONS, LegacySchema.JOIN_OPTIONS)) {
             Values.textsOf(block, name).stream()
@@ -36,8 +36,8 @@ public final class LegacyValidator {
                     .forEach(option -> error(
                             item,
                             name,
-                            "Wrong flag of a legacy swarm",
-                            "has \"" + option + "\" among its " + name + ".",
+                            "Invalid legacy swarm flag",
+                            "has the invalid flag \"" + option + "\" in " + name + ".",
                             "Write a flag without its dashes, and its value after an equals sign: \"heartbeat=30s\"."));
         }
     }

@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Removes a container of a legacy swarm from a host, where it is ours. What the legacy swarm has placed on the host stays and goes on.
+ * Removes a legacy Swarm container from a host if this topology owns it. Containers that the legacy swarm scheduled on
+ * the host keep running.
  *
  * @param part {@code manager} or {@code agent}
  */
@@ -27,7 +28,7 @@ public record RemoveLegacyContainer(Address address, String part) implements Ste
         return "Remove " + kind().container() + " from " + address.label();
     }
 
-    /** Which of the two. */
+    /** Returns the role of the container. */
     public LegacyRole kind() {
         return LegacyRole.valueOf(part.toUpperCase(Locale.ROOT));
     }
@@ -42,14 +43,14 @@ public record RemoveLegacyContainer(Address address, String part) implements Ste
         Optional<String> foreign =
                 LegacyContainers.foreign(there.get(), kind(), world.ownership(), world.outputs(address));
         if (foreign.isPresent()) {
-            world.say(there.get().name() + " on " + engine.host() + " stays: " + foreign.get());
+            world.say("Keeping " + there.get().name() + " on " + engine.host() + ": " + foreign.get());
             return Entries.NONE;
         }
         remove(engine, there.get());
         return Entries.NONE;
     }
 
-    /** With the volume without a name that its image has it make. */
+    /** Removes the container together with the anonymous volume that its image declares. */
     static void remove(EngineApi engine, LegacyContainer container) throws RemoteException, InterruptedException {
         engine.delete(LegacyContainers.route(container).with("force", "true").with("v", "true"));
     }

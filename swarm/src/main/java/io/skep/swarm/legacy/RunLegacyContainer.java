@@ -16,8 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Has a container of a legacy swarm run on a host as a spec asks for it. One of ours that is otherwise goes first, since engines cannot
- * change what a container is told; one that is nobody's of ours is never touched.
+ * Ensures that a legacy Swarm container is running on a host as the spec describes. An owned container that differs is
+ * recreated, because the engine cannot change a container's command. A container that this topology does not own is
+ * never modified.
  *
  * @param part {@code manager} or {@code agent}
  */
@@ -50,11 +51,11 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
         List<String> unlike = there.isEmpty() ? List.of() : unlike(world, engine, document, there.get());
         boolean stays = there.isPresent() && unlike.isEmpty();
         if (!stays) {
-            // Before the one that runs goes.
+            // Pull the image before removing the running container.
             LegacyImage.provide(world, engine, document.image());
         }
         if (there.isPresent() && !stays) {
-            world.say("Made anew, since " + String.join("; ", unlike));
+            world.say("Recreating the container because " + String.join("; ", unlike));
             RemoveLegacyContainer.remove(engine, there.get());
         }
         String id = stays ? there.get().id() : create(world, engine, document);
@@ -73,10 +74,7 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
         Optional<String> foreign = LegacyContainers.foreign(there, kind(), world.ownership(), world.outputs(address));
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    engine.host() + ": a container " + there.name() + " is there already: " + foreign.get()
-                            + ". Take it up with an import block or skep adopt, or remove it (docker rm -f "
-                            + there.name()
-                            + ")",
+                    engine.host() + ": container " + there.name() + " already exists: " + foreign.get() + ". Adopt it with an import block or `skep adopt`, or run `docker rm -f " + there.name() + "` to remove it",
                     false);
         }
         return document.unlike(there);
@@ -91,7 +89,10 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
                 .asString("");
     }
 
-    /** A program that does not like what it is told ends at once, and is started again for ever. */
+    /**
+     * Fails unless the container stays running. Given invalid arguments, Swarm exits immediately and the engine
+     * restarts it forever.
+     */
     private void goesOn(ApplyContext world, EngineApi engine, String id) throws RemoteException, InterruptedException {
         for (int look = 0; look < LOOKS; look++) {
             world.pause(PAUSE);
@@ -99,9 +100,7 @@ public record RunLegacyContainer(Address address, Entries spec, String part) imp
                     engine.find(ApiPath.to("/containers", id, "json")).flatMap(LegacyContainer::of);
             if (now.filter(LegacyContainer::running).isEmpty()) {
                 throw new RemoteException(
-                        engine.host() + ": " + kind().container() + " does not go on running (exit code "
-                                + now.map(LegacyContainer::failed).orElse(0) + "). Type there: docker logs "
-                                + kind().container(),
+                        engine.host() + ": " + kind().container() + " stopped right after starting (exit code " + now.map(LegacyContainer::failed).orElse(0) + "). On that host, run: docker logs " + kind().container(),
                         false);
             }
         }

@@ -1,4 +1,7 @@
-/** Legacy Swarm, of before engines had a swarm mode: a manager and agents in containers, as docker-machine made them. */
+/**
+ * Legacy (standalone) Swarm, which predates swarm mode: a manager and agents that run as containers, as docker-machine
+ * created them.
+ */
 @NullMarked
 package io.skep.swarm.legacy;
 

@@ -12,12 +12,18 @@ import java.text.Normalizer;
 import java.util.Base64;
 import tools.jackson.databind.JsonNode;
 
-/** What the engine tells of a secret or config that somebody made by hand; pure. */
+/**
+ * Converts the Engine API document of a secret or config that skep did not create into spec values. Has no side
+ * effects.
+ */
 final class ContentDocument {
 
     private ContentDocument() {}
 
-    /** The spec that asks for what is there. What a secret holds is told by nobody: it is unknown. */
+    /**
+     * Returns the spec that describes the object. The engine never returns a secret's data, so a secret is marked
+     * {@code unknown}.
+     */
     static Entries written(JsonNode object) {
         JsonNode spec = object.path("Spec");
         ObservedValues seeing = new ObservedValues()
@@ -36,7 +42,10 @@ final class ContentDocument {
         return seeing.entries();
     }
 
-    /** What was seen, with what it really holds where the engine tells and that is something else than was asked for. */
+    /**
+     * Returns the observed values with the object's actual content, if the engine returns content and it differs from
+     * the configured one.
+     */
     static Entries held(JsonNode object, Entries seen) {
         String data = object.path("Spec").path("Data").asString("");
         Entries real = held(data, Entries.NONE);

@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The secrets and configs of a live swarm as a topology would ask for them. Changes nothing. */
+/** Describes the secrets and configs of a running swarm as topology blocks. Read-only. */
 public final class ContentImporter {
 
     private ContentImporter() {}
 
-    /** All of a kind, whoever made them. */
+    /** Lists all secrets or all configs, managed or not. */
     public static List<ObjectNode> in(EngineReader manager, ContentKind kind)
             throws RemoteException, InterruptedException {
         return manager.list(kind.all());
     }
 
     /**
-     * One of them.
+     * Converts one secret or config to a block.
      *
-     * @param called what the topology calls it: names in a swarm may have points
+     * @param called the block's name, which may differ from the object's because names in a swarm may contain dots
      */
     public static AdoptedResource of(ObjectNode object, ContentKind kind, String called) {
         Entries body = new NonDefaultValues(Map.of()).of(ContentSchema.of(kind), ContentDocument.written(object));
@@ -32,7 +32,7 @@ public final class ContentImporter {
                 Address.of(kind.word(), called), ContentSchema.of(kind), body, Contents.name(object), List.of());
     }
 
-    /** The outputs by which services refer to one. */
+    /** Returns the outputs by which services refer to the object. */
     public static Entries outputs(ObjectNode object) {
         return Contents.outputs(object);
     }

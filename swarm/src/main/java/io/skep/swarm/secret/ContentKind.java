@@ -3,14 +3,16 @@ package io.skep.swarm.secret;
 import io.skep.plans.resource.Address;
 import io.skep.swarm.engineapi.ApiPath;
 
-/** The two kinds of contents. The limits are those of swarmkit: 500 KiB for a secret, 1000 KiB for a config. */
+/**
+ * Distinguishes secrets from configs. The size limits are SwarmKit's: 500 KiB for a secret and 1000 KiB for a config.
+ */
 public enum ContentKind {
-    /** Kept encrypted by the managers, handed over in memory, never shown again. */
+    /** Stored encrypted on the managers, mounted into tasks in memory, and never returned by the API. */
     SECRET("secret", "/secrets", 500 * 1024),
-    /** The same without secrecy. */
+    /** Like a secret, but not confidential. */
     CONFIG("config", "/configs", 1000 * 1024);
 
-    /** The output that holds the engine's id, of both kinds. */
+    /** The output that holds the engine's ID of a secret or config. */
     public static final String ID = "content_id";
 
     private final String word;
@@ -23,17 +25,17 @@ public enum ContentKind {
         this.limit = limit;
     }
 
-    /** The kind of a resource's address, which is of one of the two. */
+    /** Returns the kind of a secret's or config's address. */
     static ContentKind of(Address address) {
         return address.kind().equals(SECRET.word) ? SECRET : CONFIG;
     }
 
-    /** The kind in addresses, and the word of its block. */
+    /** Returns the resource kind in addresses, which is also the block's keyword. */
     public String word() {
         return word;
     }
 
-    /** Lists all of the kind. */
+    /** Returns the API path that lists all objects of this kind. */
     ApiPath all() {
         return ApiPath.to(path);
     }
@@ -50,7 +52,7 @@ public enum ContentKind {
         return ApiPath.to(path, id, "update");
     }
 
-    /** The most bytes of one. */
+    /** Returns the maximum size of the content in bytes. */
     int limit() {
         return limit;
     }

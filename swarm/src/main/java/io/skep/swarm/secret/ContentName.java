@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a secret or config is called in the swarm: its name in the topology and the beginning of a digest of what it holds,
- * so that the same content has the same name and two contents can be there at once. The digest is the salted one that
- * the state holds too.
+ * Derives the name of a secret or config in the swarm from its name in the topology and a prefix of its content's
+ * digest. The same content always gets the same name, and two versions can coexist. The digest is the salted one that
+ * the state also stores.
  */
 final class ContentName {
     private static final int DIGITS = 12;
-    /** The swarm's limit is 64 characters. */
+    /** Leaves room for a hyphen and the digest within the swarm's limit of 64 characters. */
     private static final int LONGEST = 63 - DIGITS;
 
     private ContentName() {}
@@ -28,12 +28,15 @@ final class ContentName {
                 + digest(spec, lineage).substring(0, DIGITS);
     }
 
-    /** Whether two specs hold the same, be it in clear, as a secret, or as the digest of one. */
+    /**
+     * Returns whether two specs have the same content, whether given as plain text, as a sensitive value or as its
+     * digest.
+     */
     static boolean same(Entries one, Entries other, String lineage) {
         return digest(one, lineage).equals(digest(other, lineage));
     }
 
-    /** Whether what a spec holds is known by now. */
+    /** Returns whether the spec's content is known, that is, no value is known only after apply. */
     static boolean known(Entries spec) {
         return spec.entries().values().stream().noneMatch(Value.Later.class::isInstance);
     }

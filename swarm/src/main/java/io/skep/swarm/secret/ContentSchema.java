@@ -8,7 +8,7 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
-/** What may be written in the blocks {@code secret} and {@code config}. */
+/** The schemas of the {@code secret} and {@code config} blocks. */
 final class ContentSchema {
     static final String UNKNOWN = "unknown";
     private static final Type TEXT = new Type.Text();
@@ -37,7 +37,7 @@ final class ContentSchema {
 
     private ContentSchema() {}
 
-    /** Only secrets have drivers. */
+    /** Returns the schema for a kind. Only secrets have drivers. */
     static Schema of(ContentKind sort) {
         return switch (sort) {
             case SECRET -> SECRET;

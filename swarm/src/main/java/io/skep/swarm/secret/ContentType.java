@@ -27,12 +27,12 @@ import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The kinds {@code secret} and {@code config}. What one holds cannot be changed in a swarm: a new content is made under
- * a name of its own, the services that use it are moved to it, and then the old one goes.
+ * The {@code secret} and {@code config} resource types. Their content is immutable in a swarm, so a change creates a
+ * new object under a new name, updates the services that use it, and then removes the old object.
  */
 public record ContentType(ContentKind sort) implements ResourceType {
 
-    /** The blocks {@code secret "name" { ... }} and {@code config "name" { ... }}. */
+    /** Returns the block type for {@code secret "name" { ... }} or {@code config "name" { ... }}. */
     public static BlockType block(ContentKind sort) {
         return new ClusterBlock(
                 new ContentType(sort), _ -> List.of(), new ContentValidator(sort), UnaryOperator.identity());
@@ -58,7 +58,10 @@ public record ContentType(ContentKind sort) implements ResourceType {
         return Managers.look(window, manager -> look(manager, window, target));
     }
 
-    /** By the recorded name, which may be of another content than the wanted one; else by the name of the wanted one. */
+    /**
+     * Finds the object by the name in the state, whose content may differ from the desired one. Without a stored name,
+     * uses the name that the desired content would have.
+     */
     private Observed look(EngineReader manager, ReadContext window, RefreshTarget target) throws RemoteException, InterruptedException {
         Address address = target.address();
         String lineage = window.ownership().lineage();
@@ -72,13 +75,16 @@ public record ContentType(ContentKind sort) implements ResourceType {
         }
         Optional<String> foreign = Contents.foreign(there.get(), window, target.outputs());
         return foreign.isPresent()
-                ? new Observed.Foreign("a " + kind() + " " + name.get() + " is there: " + foreign.get())
+                ? new Observed.Foreign(kind() + " " + name.get() + " already exists: " + foreign.get())
                 : new Observed.Present(
                         seen(target, there.get(), lineage),
                         OwnerLabels.kept(target.outputs(), Contents.outputs(there.get())));
     }
 
-    /** One of any name: what is recorded tells it from then on. Of a config it is seen what it holds, of a secret it is believed. */
+    /**
+     * Adopts an object with any name; the state identifies it from then on. A config's content is read from the engine,
+     * while a secret's is assumed to match the configuration.
+     */
     @Override
     public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(Managers.look(window, manager -> {
@@ -102,7 +108,10 @@ public record ContentType(ContentKind sort) implements ResourceType {
         }));
     }
 
-    /** The engine does not tell what a secret holds, and what any holds cannot have changed. */
+    /**
+     * Returns the observed values. The content is taken from the spec, because it is immutable and the engine does not
+     * return a secret's data.
+     */
     private static Entries seen(RefreshTarget target, ObjectNode object, String lineage) {
         Entries holds = target.wanted()
                 .filter(wanted -> ContentName.known(wanted) && ContentName.same(wanted, target.spec(), lineage))
@@ -146,7 +155,7 @@ public record ContentType(ContentKind sort) implements ResourceType {
                                         || planned.spec(address).isEmpty()
                                 ? new RemoveContent(address)
                                 : new RemoveDeposedContent(address));
-            // The engine gives its delete and its create one by one.
+            // The planner requests the delete and the create of a replacement separately.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What a schema cannot say of the blocks {@code secret} and {@code config}. */
+/** Validates the rules of the {@code secret} and {@code config} blocks that their schemas cannot express. */
 record ContentValidator(ContentKind sort) implements Consumer<EvaluatedBlock> {
 
     @Override
@@ -22,18 +22,17 @@ record ContentValidator(ContentKind sort) implements Consumer<EvaluatedBlock> {
                 .count();
         if (sources != 1) {
             String ways = sort == ContentKind.SECRET ? "value, base64, driver and unknown = true" : "value and base64";
-            wrong(item, "says what it holds by exactly one of " + ways + ".");
+            wrong(item, "must set exactly one of " + ways + ".");
         }
         if (sort == ContentKind.SECRET) {
             Stream.of("value", "base64")
                     .filter(name -> body.get(name) instanceof Value.Text)
                     .forEach(name -> wrong(
                             item,
-                            "would stand in every plan and state in clear. Give " + name
-                                    + " from a sensitive variable, or write sensitive(file(\"...\"))."));
+                            "would appear in plain text in every plan and state. Set " + name + " from a sensitive variable, or use sensitive(file(\"...\"))."));
         }
         if (body.get("base64") instanceof Value.Text(String text) && !isBase64(text)) {
-            wrong(item, "has a base64 that is none.");
+            wrong(item, "has a base64 attribute that is not valid base64.");
         }
     }
 
@@ -48,7 +47,7 @@ record ContentValidator(ContentKind sort) implements Consumer<EvaluatedBlock> {
     private void wrong(EvaluatedBlock item, String what) {
         item.problems()
                 .error(
-                        "Wrong " + sort.word(),
+                        "Invalid " + sort.word(),
                         item.address() + " " + what,
                         item.written().getOrDefault("value", item.place()));
     }

@@ -15,12 +15,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reading secrets and configs through a manager, and finding what a service refers to. */
+/** Reads secrets and configs through a manager and resolves the references that services make to them. */
 public final class Contents {
 
     private Contents() {}
 
-    /** The object of exactly this name. */
+    /** Finds the object with exactly this name. */
     static Optional<ObjectNode> named(EngineReader manager, ContentKind kind, String name)
             throws RemoteException, InterruptedException {
         return manager.list(kind.all()).stream()
@@ -28,7 +28,7 @@ public final class Contents {
                 .findFirst();
     }
 
-    /** The object of exactly this name or id. */
+    /** Finds the object with exactly this name or ID. */
     static Optional<ObjectNode> called(EngineReader manager, ContentKind kind, String called)
             throws RemoteException, InterruptedException {
         return manager.list(kind.all()).stream()
@@ -36,7 +36,10 @@ public final class Contents {
                 .findFirst();
     }
 
-    /** All that bear our marks and an address, and what was taken up for it: more than one while a content is being replaced. */
+    /**
+     * Returns the objects that this topology labeled with the address or adopted for it. There is more than one during
+     * a replacement.
+     */
     static List<ObjectNode> ours(EngineReader manager, Address address, ReadContext window)
             throws RemoteException, InterruptedException {
         List<ObjectNode> ours = new ArrayList<>();
@@ -51,7 +54,10 @@ public final class Contents {
         return ours;
     }
 
-    /** What was taken up bears no marks until it is changed. */
+    /**
+     * Returns whether the object was adopted for the address. An adopted object has no owner labels until it is
+     * changed.
+     */
     private static boolean takenUp(ReadContext window, Address address, ObjectNode object) {
         return OwnerLabels.address(labels(object)).isEmpty()
                 && window.outputs(address.kind()).entrySet().stream()
@@ -60,7 +66,7 @@ public final class Contents {
                                 each -> foreign(object, window, each.getValue()).isEmpty());
     }
 
-    /** Why an object is not ours; empty where it is. */
+    /** Returns why this topology does not own the object, or empty if it does. */
     static Optional<String> foreign(ObjectNode object, ReadContext window, Entries recorded) {
         return OwnerLabels.foreign(labels(object), window.ownership(), recorded, ContentKind.ID, id(object));
     }
@@ -85,10 +91,10 @@ public final class Contents {
     }
 
     /**
-     * The outputs, id and name, of the secret or config that a service's reference means; where the topology makes none, of the one
-     * of exactly that name, which somebody else made.
+     * Returns the outputs (ID and name) of the secret or config that a service refers to. If the topology does not
+     * manage it, looks up the external object with exactly that name.
      *
-     * @param reference as a spec keeps it: {@code db} or {@code module.shop.secret.db}
+     * @param reference the reference as a spec stores it: {@code db} or {@code module.shop.secret.db}
      */
     public static Entries referred(EngineReader manager, ReadContext window, ContentKind kind, String reference)
             throws RemoteException, InterruptedException {
@@ -103,8 +109,8 @@ public final class Contents {
     }
 
     /**
-     * The ids by which a service that stands as asked for may use what a reference means: that of the present one, or, while
-     * none has taken its place yet, those of its former ones.
+     * Returns the IDs that an up-to-date service may use for a reference: that of the current object or, until a
+     * replacement has been created, those of the deposed objects.
      */
     public static List<String> ids(ReadContext window, ContentKind kind, String reference) {
         Address address = ObjectNames.referred(kind.word(), reference);

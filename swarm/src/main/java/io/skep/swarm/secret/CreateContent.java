@@ -18,7 +18,7 @@ import java.util.Base64;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes a secret or config, unless ours with this very content is there already. */
+/** Creates a secret or config, unless this topology already owns one with the same content. */
 public record CreateContent(Address address, Entries spec) implements Step {
 
     @Override
@@ -36,8 +36,7 @@ public record CreateContent(Address address, Entries spec) implements Step {
         Entries wanted = world.resolve(spec);
         if (Values.boolOf(wanted, ContentSchema.UNKNOWN).orElse(false)) {
             throw new UserError(
-                    address + " is unknown = true and is not in the swarm, so that there is nothing to make it"
-                            + " from. Write its value in place of that, or take up what is there with an import block");
+                    address + " has unknown = true and does not exist in the swarm, so skep has no content to create it" + " from. Set its value instead, or adopt an existing object with an import block");
         }
         return Managers.act(world, manager -> create(manager, world, wanted));
     }
@@ -52,12 +51,11 @@ public record CreateContent(Address address, Entries spec) implements Step {
             there = Contents.named(manager, sort, name);
         }
         ObjectNode object = there.orElseThrow(() -> new RemoteException(
-                manager.host() + ": the " + address.kind() + " " + name + " it just made is not there", true));
+                manager.host() + ": " + address.kind() + " " + name + " was not found after it was created", true));
         Optional<String> foreign = OwnerLabels.foreign(Contents.labels(object), world.ownership());
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    "A " + address.kind() + " " + name + " is in the swarm already: " + foreign.get()
-                            + ". Name yours otherwise, or remove it (docker " + address.kind() + " rm " + name + ")",
+                    "A " + address.kind() + " named " + name + " already exists in the swarm: " + foreign.get() + ". Choose another name, or run `docker " + address.kind() + " rm " + name + "` to remove it",
                     false);
         }
         return Contents.outputs(object);
@@ -86,7 +84,7 @@ public record CreateContent(Address address, Entries spec) implements Step {
                 .orElseGet(() -> Values.textOf(wanted, "value").orElse("").getBytes(StandardCharsets.UTF_8));
         ContentKind sort = ContentKind.of(address);
         if (bytes.length == 0 || bytes.length > sort.limit()) {
-            throw new UserError("%s holds %,d bytes; a %s has 1 to %,d"
+            throw new UserError("%s contains %,d bytes, but a %s must contain 1 to %,d bytes"
                     .formatted(address, bytes.length, sort.word(), sort.limit()));
         }
         return Base64.getEncoder().encodeToString(bytes);

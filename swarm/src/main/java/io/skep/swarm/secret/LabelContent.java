@@ -14,9 +14,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Changes the labels of a secret or config, which are all that can be changed of one.
+ * Updates the labels of a secret or config, which are its only mutable part.
  *
- * @param dropped labels to take away
+ * @param dropped the labels to remove
  */
 public record LabelContent(Address address, Entries spec, Entries dropped) implements Step {
 
@@ -27,7 +27,7 @@ public record LabelContent(Address address, Entries spec, Entries dropped) imple
 
     @Override
     public String title() {
-        return "Label " + address.kind() + " " + ObjectNames.docker(address);
+        return "Update the labels of " + address.kind() + " " + ObjectNames.docker(address);
     }
 
     @Override
@@ -36,7 +36,7 @@ public record LabelContent(Address address, Entries spec, Entries dropped) imple
         Optional<String> name = Values.textOf(world.outputs(address), "name");
         return Managers.act(world, manager -> {
             ObjectNode object = Contents.named(manager, sort, name.orElse(""))
-                    .orElseThrow(() -> new RemoteException(address + " is not in the swarm any more", false));
+                    .orElseThrow(() -> new RemoteException(address + " no longer exists in the swarm", false));
             String id = Contents.id(object);
             manager.revise(sort.one(id), sort.update(id), document -> {
                 ObjectNode labels = DocumentWriter.inner(document, "Labels");

@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
-/** Removes what an address held before; what it holds now, which was made for it, stays. */
+/** Removes the deposed secrets or configs of an address and keeps the object that replaced them. */
 public record RemoveDeposedContent(Address address) implements Step {
 
     @Override
@@ -27,7 +27,7 @@ public record RemoveDeposedContent(Address address) implements Step {
         Optional<String> kept = Values.textOf(world.outputs(address), ContentKind.ID);
         if (kept.isEmpty()) {
             throw new RemoteException(
-                    "It is not known which " + address.kind() + " of " + address + " is to stay", false);
+                    "Cannot determine which " + address.kind() + " of " + address + " to keep", false);
         }
         return RemoveContent.removed(world, address, kept);
     }

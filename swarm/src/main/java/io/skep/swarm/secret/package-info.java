@@ -1,4 +1,7 @@
-/** Secrets and configs: contents that the swarm hands to tasks as files and that cannot change, so that a new content is a new object. */
+/**
+ * Secrets and configs, which the swarm mounts into tasks as files. Their content is immutable, so changing it creates a
+ * new object.
+ */
 @NullMarked
 package io.skep.swarm.secret;
 

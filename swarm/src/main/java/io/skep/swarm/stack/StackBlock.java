@@ -32,7 +32,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The block {@code stack "name" { compose = "..." }}: networks, secrets, configs and services that Compose files ask for. */
+/**
+ * The {@code stack "name" { compose = "..." }} block, which expands to the networks, secrets, configs and services that
+ * its Compose files define.
+ */
 public final class StackBlock implements BlockType {
 
     private static final Type TEXT = new Type.Text();
@@ -86,16 +89,15 @@ public final class StackBlock implements BlockType {
         List<String> paths = paths(body.get("compose"));
         if (paths.isEmpty()) {
             item.problems()
-                    .error("Wrong type of value", "\"compose\" is the path of a file, or a list of paths.", asked);
+                    .error("Incorrect value type", "\"compose\" must be a file path or a list of file paths.", asked);
             return List.of();
         }
         Entries environment = Values.entriesOf(body, "environment");
         if (environment.entries().values().stream().anyMatch(OpaqueValues::hasLater)) {
             item.problems()
                     .error(
-                            "Known too late",
-                            "What a stack's files say must be known when it is planned, and a variable of "
-                                    + item.address() + " is known only after apply.",
+                            "Value not known until apply",
+                            "A variable of " + item.address() + " is known only after apply, but skep must interpolate a stack's Compose files when it plans.",
                             item.written().getOrDefault("environment", item.place()));
             return List.of();
         }

@@ -1,6 +1,6 @@
 /**
- * Stacks: Compose files become networks, secrets, configs and services of the topology, named and labelled as {@code docker
- * stack deploy} would. What is read here ends as ordinary resources; nothing of it acts on a swarm.
+ * The {@code stack} block, which turns Compose files into networks, secrets, configs and services, named and labeled as
+ * {@code docker stack deploy} would. The results are ordinary resources; this package never contacts a swarm.
  */
 @NullMarked
 package io.skep.swarm.stack;

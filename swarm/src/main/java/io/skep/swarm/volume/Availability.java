@@ -8,14 +8,20 @@ import io.skep.swarm.engineapi.EngineJson;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one thing that can be changed of a cluster volume: whether tasks may use it. */
+/**
+ * Updates the availability of a cluster volume, which is its only mutable setting and controls whether tasks may use
+ * it.
+ */
 final class Availability {
 
     private static final int TRIES = 6;
 
     private Availability() {}
 
-    /** Sets it, reading the volume again when somebody else was quicker; false where there is no such volume. */
+    /**
+     * Sets the availability, rereading the volume and retrying after a concurrent update. Returns false if the volume
+     * does not exist.
+     */
     static boolean set(EngineApi manager, String name, String availability)
             throws RemoteException, InterruptedException {
         for (int attempt = 1; ; attempt++) {

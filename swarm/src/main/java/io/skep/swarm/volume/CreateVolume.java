@@ -13,7 +13,7 @@ import io.skep.swarm.manager.Managers;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks for a cluster volume, unless ours is there already; its plugin makes it then. */
+/** Creates a cluster volume, unless this topology already owns it. The CSI plugin then provisions the storage. */
 public record CreateVolume(Address address, Entries spec) implements Step {
 
     @Override
@@ -42,12 +42,11 @@ public record CreateVolume(Address address, Entries spec) implements Step {
             there = Volumes.named(manager, name);
         }
         ObjectNode volume = there.orElseThrow(() ->
-                new RemoteException(manager.host() + ": the volume " + name + " it just made is not there", true));
+                new RemoteException(manager.host() + ": volume " + name + " was not found after it was created", true));
         Optional<String> foreign = OwnerLabels.foreign(volume.path("Labels"), world.ownership());
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    "A volume " + name + " is in the swarm already: " + foreign.get()
-                            + ". Name yours otherwise, or remove it (docker volume rm " + name + ")",
+                    "A volume named " + name + " already exists in the swarm: " + foreign.get() + ". Choose another name, or run `docker volume rm " + name + "` to remove it",
                     false);
         }
         return VolumeDocument.outputs(volume);

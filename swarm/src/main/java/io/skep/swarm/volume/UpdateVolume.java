@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
 
-/** Changes whether tasks may use a cluster volume, which is all that can be changed of one. */
+/** Updates the availability of a cluster volume, which is its only mutable setting. */
 public record UpdateVolume(Address address, Entries spec) implements Step {
 
     @Override
@@ -27,7 +27,7 @@ public record UpdateVolume(Address address, Entries spec) implements Step {
         String name = ObjectNames.docker(address);
         String availability = Values.textOf(spec, "availability").orElse("active");
         if (!Managers.act(world, manager -> Availability.set(manager, name, availability))) {
-            throw new RemoteException("Volume " + name + " is not there any more", false);
+            throw new RemoteException("Volume " + name + " no longer exists", false);
         }
         return world.outputs(address);
     }

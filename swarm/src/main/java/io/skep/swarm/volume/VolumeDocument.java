@@ -17,14 +17,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A cluster volume as the engine's documents say it, both ways; pure. */
+/** Converts between the spec of a cluster volume and the Engine API's documents. Has no side effects. */
 final class VolumeDocument {
 
     static final String SPEC = "ClusterVolumeSpec";
 
     private VolumeDocument() {}
 
-    /** A body with the blocks that count where nothing is written, and without those that say nothing. */
+    /** Returns the body with the default {@code access} settings applied and empty block lists removed. */
     static Entries settled(Entries body) {
         Entries settled = body;
         for (String list : List.of("requisite", "preferred")) {
@@ -39,7 +39,7 @@ final class VolumeDocument {
         return settled.with("access", access.overlaidWith(Values.entriesOf(body, "access")));
     }
 
-    /** The body of {@code POST /volumes/create}. */
+    /** Returns the body of {@code POST /volumes/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
         document.put("Name", ObjectNames.docker(address));
@@ -82,7 +82,7 @@ final class VolumeDocument {
         }
     }
 
-    /** What a manager tells of a volume, named as in the spec. */
+    /** Converts a volume as a manager reports it to spec values. */
     static Entries seen(JsonNode volume) {
         JsonNode cluster = volume.path("ClusterVolume").path("Spec");
         JsonNode mode = cluster.path("AccessMode");
@@ -115,7 +115,7 @@ final class VolumeDocument {
                 .entries();
     }
 
-    /** The engine says 0 for what nobody asked for. */
+    /** Adds a size unless it is 0, which the engine reports for a size that is not set. */
     private static void bytes(ObservedValues seeing, String name, JsonNode node) {
         if (node.asLong(0) > 0) {
             seeing.number(name, node);
@@ -129,7 +129,7 @@ final class VolumeDocument {
         return places;
     }
 
-    /** What is recorded of a volume. */
+    /** Returns the outputs to store in the state. */
     static Entries outputs(JsonNode volume) {
         return new ObservedValues()
                 .text(VolumeType.ID, volume.path("ClusterVolume").path("ID"))

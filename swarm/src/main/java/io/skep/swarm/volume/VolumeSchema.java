@@ -11,7 +11,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** What may be written in the block {@code volume}. Source: the Engine API's documents of 1.42, definition {@code ClusterVolumeSpec}. */
+/**
+ * The schema of the {@code volume} block. Source: the {@code ClusterVolumeSpec} definition in the Engine API 1.42
+ * reference.
+ */
 final class VolumeSchema {
 
     /** The first version of the Engine API that has cluster volumes. */

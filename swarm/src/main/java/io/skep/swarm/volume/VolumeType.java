@@ -24,12 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Kind {@code volume}: storage of a CSI plugin. Only its availability can be changed; the rest makes it anew, and empty. */
+/**
+ * The {@code volume} resource type: a cluster volume provided by a CSI plugin. Only its availability can be updated in
+ * place. Any other change replaces it with an empty volume.
+ */
 public final class VolumeType implements ResourceType {
 
     static final String ID = "volume_id";
 
-    /** The block {@code volume "name" { ... }}. */
+    /** Returns the block type for {@code volume "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(new VolumeType(), _ -> List.of(), _ -> {}, VolumeDocument::settled);
     }
@@ -61,7 +64,7 @@ public final class VolumeType implements ResourceType {
         }
         Optional<String> foreign = OwnerLabels.foreign(volume.get().path("Labels"), window.ownership());
         return foreign.isPresent()
-                ? new Observed.Foreign("a volume " + name + " is there: " + foreign.get())
+                ? new Observed.Foreign("volume " + name + " already exists: " + foreign.get())
                 : new Observed.Present(VolumeDocument.seen(volume.get()), VolumeDocument.outputs(volume.get()));
     }
 
@@ -96,7 +99,7 @@ public final class VolumeType implements ResourceType {
             case Change.Update(Address address, Entries _, Entries after, var _) ->
                 List.of(new UpdateVolume(address, after));
             case Change.Delete(Address address, Entries _, String _) -> List.of(new RemoveVolume(address));
-            // The engine gives its delete and its create one by one.
+            // The planner requests the delete and the create of a replacement separately.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }

@@ -13,14 +13,14 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reading cluster volumes through a manager; local volumes of its host do not count. */
+/** Reads cluster volumes through a manager. The local volumes of the manager's host are ignored. */
 final class Volumes {
 
     static final ApiPath ALL = ApiPath.to("/volumes");
 
     private Volumes() {}
 
-    /** Every cluster volume; none where the engine is too old to have any. */
+    /** Lists all cluster volumes. Returns an empty list if the engine is too old to support them. */
     static List<ObjectNode> all(EngineReader manager) throws RemoteException, InterruptedException {
         List<ObjectNode> volumes = new ArrayList<>();
         if (manager.version().compareTo(ApiVersion.parse(VolumeSchema.SINCE)) >= 0) {
@@ -33,14 +33,14 @@ final class Volumes {
         return volumes;
     }
 
-    /** The one of exactly this name. */
+    /** Finds the cluster volume with exactly this name. */
     static Optional<ObjectNode> named(EngineReader manager, String name) throws RemoteException, InterruptedException {
         return all(manager).stream()
                 .filter(volume -> volume.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
-    /** Fails with a {@link io.skep.plans.failure.UserError} where the engine has no cluster volumes yet. */
+    /** Throws a {@link io.skep.plans.failure.UserError} if the engine is too old to support cluster volumes. */
     static void check(EngineReader manager, Address address, Entries spec) throws RemoteException, InterruptedException {
         ApiVersionCheck.check(manager, address, VolumeSchema.SCHEMA, spec);
     }

@@ -13,9 +13,9 @@ class LiveSwarmReaderTest {
 
     private static final Address LED = Address.of("host", "a");
     private static final Address LEADERLESS = Address.of("host", "x");
-    private static final String TOLD = "host.x manages a swarm that has no leader, and cannot tell which one";
+    private static final String TOLD = "host.x is a manager of a swarm that has no leader, so it cannot report the swarm's ID";
 
-    /** One swarm that has a leader, and a manager that lost the majority of its own. */
+    /** Creates a swarm that has a leader, plus a manager of another swarm that has lost its quorum. */
     private static Fleet fleet() throws Exception {
         Fleet other = new Fleet("x", "y").formed("x=manager", "y=manager");
         other.engine("y").silence();
@@ -25,7 +25,7 @@ class LiveSwarmReaderTest {
     }
 
     @Test
-    void a_manager_without_a_leader_is_named_and_left() throws Exception {
+    void skips_and_reports_a_manager_without_a_leader() throws Exception {
         for (List<Address> hosts : List.of(List.of(LED, LEADERLESS), List.of(LEADERLESS, LED))) {
             LiveSwarm live = LiveSwarmReader.of(fleet().world, hosts);
 
@@ -35,11 +35,11 @@ class LiveSwarmReaderTest {
     }
 
     @Test
-    void where_no_manager_has_a_leader_that_is_told() throws Exception {
+    void fails_if_no_manager_has_a_leader() throws Exception {
         Fleet fleet = fleet();
 
         assertThatThrownBy(() -> LiveSwarmReader.of(fleet.world, List.of(LEADERLESS)))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("None of the hosts manages a swarm", TOLD);
+                .hasMessageContainingAll("None of the hosts is a swarm manager", TOLD);
     }
 }

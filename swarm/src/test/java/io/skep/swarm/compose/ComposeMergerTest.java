@@ -12,7 +12,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Scalar;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The rules of https://github.com/compose-spec/compose-spec/blob/main/13-merge.md. */
+/** Tests the rules of https://github.com/compose-spec/compose-spec/blob/main/13-merge.md. */
 class ComposeMergerTest {
 
     private static Mapping web(String text) {
@@ -45,13 +45,13 @@ class ComposeMergerTest {
     }
 
     @Test
-    void lists_are_put_one_after_the_other() {
+    void concatenates_lists() {
         assertThat(merged("dns: [1.1.1.1]\nenv_file: a.env", "dns: [8.8.8.8, 1.1.1.1]\nenv_file: [b.env]"))
                 .isEqualTo("{dns: [1.1.1.1, 8.8.8.8], env_file: [a.env, b.env]}");
     }
 
     @Test
-    void commands_and_tests_of_health_are_replaced() {
+    void replaces_commands_and_healthcheck_tests() {
         assertThat(merged(
                         "command: [a, b]\nentrypoint: [c]\nhealthcheck: { test: [CMD, a], retries: 1 }",
                         "command: [x]\nentrypoint: y\nhealthcheck: { test: [CMD, b] }"))
@@ -59,7 +59,7 @@ class ComposeMergerTest {
     }
 
     @Test
-    void lists_of_names_and_texts_are_merged_as_mappings() {
+    void merges_name_value_lists_as_mappings() {
         assertThat(merged("environment: [A=1, B]\nlabels: { a: 1 }", "environment: { B: 2, C: 3 }\nlabels: [a=2]"))
                 .isEqualTo("{environment: {A: 1, B: 2, C: 3}, labels: {a: 2}}");
     }
@@ -71,7 +71,7 @@ class ComposeMergerTest {
     }
 
     @Test
-    void of_mounts_ports_and_files_with_one_target_the_later_counts() {
+    void keeps_the_later_mount_port_or_file_with_the_same_target() {
         assertThat(merged("volumes: [\"a:/x\", \"b:/y\"]", "volumes: [\"c:/x:ro\", \"d:/z\"]"))
                 .isEqualTo("{volumes: [c:/x:ro, b:/y, d:/z]}");
         assertThat(merged("ports: [\"80:80\"]", "ports: [\"80:80\", \"81:81\"]"))
@@ -81,7 +81,7 @@ class ComposeMergerTest {
     }
 
     @Test
-    void options_of_another_log_driver_go_with_it() {
+    void drops_logging_options_when_the_driver_changes() {
         assertThat(merged("logging: { driver: a, options: { x: 1 } }", "logging: { driver: b, options: { y: 2 } }"))
                 .isEqualTo("{logging: {driver: b, options: {y: 2}}}");
         assertThat(merged("logging: { driver: a, options: { x: 1 } }", "logging: { options: { y: 2 } }"))
@@ -89,7 +89,7 @@ class ComposeMergerTest {
     }
 
     @Test
-    void what_is_reset_is_gone_and_what_is_overridden_replaced() {
+    void reset_removes_a_value_and_override_replaces_it() {
         assertThat(merged(
                         "ports: [\"80:80\"]\nenvironment: { A: 1, B: 2 }\nbuild: .",
                         "ports: !override [\"81:81\"]\nenvironment: { A: !reset null }\nbuild: !reset {}"))

@@ -7,7 +7,7 @@ import io.skep.swarm.stack.Stacked;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Files are read as one of the Docker tools reads them, or a diagnostic names the difference. */
+/** Checks that skep reads files as one of the Docker tools does, or reports the difference in a diagnostic. */
 class DockerCompatibilityTest {
 
     private static String diagnostics(Stacked stack) {

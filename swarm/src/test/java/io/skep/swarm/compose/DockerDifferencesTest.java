@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The warnings about differences from {@code docker stack deploy}, the messages for mistakes, and the limits. */
+/** Tests the warnings about differences from {@code docker stack deploy}, the error messages and the limits. */
 class DockerDifferencesTest {
 
     private static String diagnostics(Stacked stack) {
@@ -101,7 +101,7 @@ class DockerDifferencesTest {
     }
 
     @Test
-    void env_files_see_earlier_ones_and_a_name_alone_unsets() {
+    void env_files_see_earlier_files_and_a_bare_name_unsets_a_variable() {
         Stacked stack = Stacked.service("env_file: [a.env, b.env]\nenvironment: [A]");
         stack.beside.with("a.env", "A=db").with("b.env", "URL=pg://${A}");
 
@@ -116,11 +116,11 @@ class DockerDifferencesTest {
         stack.beside.with("a.env", "PASS");
         assertThat(stack.web("env")).contains("PASS").doesNotContain("hunter2");
         stack.beside.with("a.env", "URL=pg://app:${PASS}@db");
-        assertThat(diagnostics(stack)).contains("Sensitive variable in a text").doesNotContain("hunter2");
+        assertThat(diagnostics(stack)).contains("Sensitive variable in a string").doesNotContain("hunter2");
     }
 
     @Test
-    void a_file_without_services_is_refused_unless_it_says_so() {
+    void rejects_a_file_without_services_unless_explicitly_empty() {
         assertThat(diagnostics(Stacked.of("version: '3.8'"))).contains("Empty Compose file");
         assertThat(diagnostics(Stacked.of("services: {}"))).isEmpty();
     }
@@ -136,7 +136,7 @@ class DockerDifferencesTest {
     }
 
     @Test
-    void counts_are_limited() {
+    void enforces_size_and_depth_limits() {
         assertThat(diagnostics(Stacked.of("x-a: [" + "a,".repeat(250_000) + "]")))
                 .contains("at most 250,000 values");
         assertThat(diagnostics(Stacked.of("x-a:\t" + "[".repeat(3_000_000)))).contains("100 levels");

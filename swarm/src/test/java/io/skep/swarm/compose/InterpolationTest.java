@@ -46,12 +46,12 @@ class InterpolationTest {
                 "${EMPTY?never} | ''",
                 "${NONE:-http://x:80/} | http://x:80/"
             })
-    void variables_are_filled_in(String text, String filled) throws Interpolation.Wrong {
+    void expands_variables(String text, String filled) throws Interpolation.Wrong {
         assertThat(of(text)).isEqualTo(filled);
     }
 
     @Test
-    void a_variable_that_is_not_set_is_empty_and_told() throws Interpolation.Wrong {
+    void reports_an_unset_variable_and_expands_it_to_empty() throws Interpolation.Wrong {
         assertThat(of("<$NONE${ALSO}${THIRD:-x}>")).isEqualTo("<x>");
         assertThat(unset).containsExactly("NONE", "ALSO");
     }
@@ -62,12 +62,12 @@ class InterpolationTest {
             value = {
                 "${NONE:?set NONE} | The variable NONE is required: set NONE",
                 "${EMPTY:?} | The variable EMPTY is required.",
-                "${A | A \"${\" has no \"}\".",
-                "$5 | After a dollar must come the name of a variable; a dollar itself is written $$.",
-                "a$ | After a dollar must come the name of a variable; a dollar itself is written $$.",
+                "${A | A \"${\" has no closing \"}\".",
+                "$5 | A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.",
+                "a$ | A dollar sign must be followed by a variable name. Write $$ for a literal dollar sign.",
                 "${A!b} | The name of a variable in \"${...}\" must be followed by } or one of :- - :? ? :+ +."
             })
-    void what_is_wrong_is_said(String text, String words) {
+    void rejects_invalid_references(String text, String words) {
         assertThatThrownBy(() -> of(text))
                 .isInstanceOf(Interpolation.Wrong.class)
                 .hasMessage(words);

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What containers of legacy Swarm are told, by docker-machine and by hand, and what a manager answers. */
+/**
+ * Tests parsing the command lines of legacy Swarm containers, from docker-machine or from users, and a manager's {@code
+ * /info} response.
+ */
 class LegacyArgumentsTest {
 
     @ParameterizedTest
@@ -18,7 +21,7 @@ class LegacyArgumentsTest {
                 "join --advertise=10.0.0.5:2376 token://117c8d19",
                 "j --advertise 10.0.0.5:2376 token://117c8d19"
             })
-    void an_agent_of_any_age_is_understood(String line) {
+    void parses_old_and_new_agent_syntax(String line) {
         LegacyArguments told = read(line);
 
         assertThat(told.part()).isEqualTo(LegacyRole.AGENT);
@@ -27,7 +30,7 @@ class LegacyArgumentsTest {
     }
 
     @Test
-    void a_manager_started_by_hand_is_understood() {
+    void parses_a_manually_started_manager() {
         LegacyArguments told = read("--debug --log-level info manage --strategy=binpack --host=tcp://0.0.0.0:4000"
                 + " -H tcp://0.0.0.0:4001 --replication --heartbeat 30s --addr 10.0.0.5:4000 consul://10.0.0.9:8500");
 
@@ -42,7 +45,7 @@ class LegacyArgumentsTest {
     }
 
     @Test
-    void certificates_that_are_elsewhere_are_told() {
+    void reports_nonstandard_certificate_paths_as_unsupported() {
         LegacyArguments told = read("manage --tlsverify --tlscacert=/var/lib/boot2docker/ca.pem"
                 + " --tlscert=/var/lib/boot2docker/server.pem --tlskey=/var/lib/boot2docker/server-key.pem"
                 + " -H tcp://0.0.0.0:3376 --strategy spread token://1");
@@ -52,14 +55,14 @@ class LegacyArgumentsTest {
     }
 
     @Test
-    void another_program_is_none() {
+    void ignores_the_commands_of_other_programs() {
         assertThat(LegacyArguments.read(List.of("nginx", "-g", "daemon off;"))).isEmpty();
         assertThat(LegacyArguments.read(List.of())).isEmpty();
         assertThat(LegacyArguments.read(List.of("create"))).isEmpty();
     }
 
     @Test
-    void a_manager_is_asked_from_its_own_host_with_the_certificate_of_its_engine() {
+    void queries_a_manager_from_its_host_with_the_engine_certificate() {
         assertThat(LegacyInfo.command(read("manage --tlsverify --tlscacert=/etc/docker/ca.pem"
                                 + " --tlscert=/etc/docker/server.pem --tlskey=/etc/docker/server-key.pem"
                                 + " -H tcp://0.0.0.0:3376 token://1"))
@@ -72,7 +75,7 @@ class LegacyArgumentsTest {
     }
 
     @Test
-    void its_answer_tells_of_its_engines() {
+    void parses_the_engines_in_the_info_response() {
         LegacyInfo info = LegacyInfo.parse("""
                 {"Containers":4,"SystemStatus":[["Role","replica"],["Primary","10.0.0.5:3376"],["Strategy","spread"],
                 ["Filters","health, port"],["Nodes","2"],[" alpha","10.0.0.5:2376"],["  └ ID","X"],
@@ -90,7 +93,7 @@ class LegacyArgumentsTest {
                                 new Engine("(unknown)", "10.0.0.6:2376", "Pending"))));
         for (String other : List.of("<html>", "{}", "[]", "")) {
             assertThat(LegacyInfo.parse(other).trouble())
-                    .isEqualTo("it does not answer as the manager of a legacy swarm");
+                    .isEqualTo("its response is not that of a legacy swarm manager");
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The containers of a legacy swarm through their life: made, seen, changed, taken up, removed. */
+/** Tests the lifecycle of legacy Swarm containers: create, refresh, update, adopt and remove. */
 class LegacyLifeTest {
 
     private static final Address A = Address.of("legacy_swarm", "a");
@@ -41,7 +41,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void a_manager_is_made_with_the_words_of_docker_machine() throws Exception {
+    void creates_a_manager_with_the_arguments_of_docker_machine() throws Exception {
         fleet.world.run(create(MANAGER));
 
         assertThat(fleet.engine("a").requests())
@@ -73,7 +73,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void flags_of_a_manager_and_of_an_agent_stand_before_the_discovery() throws Exception {
+    void puts_manager_and_agent_flags_before_the_discovery_url() throws Exception {
         fleet.world.run(create(MANAGER.with("options", Values.texts(List.of("replication", "heartbeat=30s")))
                 .with("join_options", Values.texts(List.of("ttl=120s")))
                 .with("experimental", Values.bool(true))
@@ -90,7 +90,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void what_was_made_is_seen_as_asked_for_and_made_only_once() throws Exception {
+    void create_is_idempotent_and_leaves_no_drift() throws Exception {
         for (Entries spec : List.of(MANAGER, AGENT, MANAGER.with("agent", Values.bool(false)))) {
             Fleet fresh = new Fleet("a");
             fresh.world.run(create(spec));
@@ -106,7 +106,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void every_attribute_that_is_changed_is_carried_out_and_then_seen() throws Exception {
+    void applies_a_change_to_each_attribute_in_place() throws Exception {
         Replan plan = made(MANAGER);
         Entries wanted = MANAGER;
         for (Entries more : List.of(
@@ -134,7 +134,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void only_the_container_that_a_change_is_about_is_made_anew() throws Exception {
+    void recreates_only_the_container_that_a_change_affects() throws Exception {
         Replan plan = made(MANAGER);
 
         assertThat(plan.steps(MANAGER.with("strategy", Values.text("random"))))
@@ -149,7 +149,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void what_is_changed_by_hand_is_seen_and_mended() throws Exception {
+    void detects_and_repairs_drift() throws Exception {
         Replan plan = made(MANAGER);
         mended(plan, () -> containers.removeByHand("swarm-agent"), "agent");
         mended(plan, () -> containers.removeByHand("swarm-agent-master"), "role");
@@ -189,7 +189,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void a_container_that_was_made_and_not_started_is_started() throws Exception {
+    void starts_an_existing_stopped_container() throws Exception {
         RunLegacyContainer step = new RunLegacyContainer(A, AGENT, "agent");
         step.run(fleet.world);
         containers.byHand("swarm-agent", each -> ((ObjectNode) each.path("State")).put("Running", false));
@@ -204,29 +204,29 @@ class LegacyLifeTest {
     }
 
     @Test
-    void a_program_that_ends_at_once_is_a_failure_that_says_where_to_look() {
+    void fails_with_a_log_hint_if_the_container_exits_immediately() {
         containers.crash(true);
 
         assertThatThrownBy(() -> fleet.world.run(create(AGENT)))
-                .hasMessage("a: swarm-agent does not go on running (exit code 1). Type there: docker logs swarm-agent");
+                .hasMessage("a: swarm-agent stopped right after starting (exit code 1). On that host, run: docker logs swarm-agent");
     }
 
     @Test
-    void an_image_that_no_registry_gives_is_to_be_put_into_an_archive() throws Exception {
+    void suggests_preloading_an_image_that_cannot_be_pulled() throws Exception {
         made(MANAGER);
         containers.lacks("swarm:1.2.8");
 
         assertThatThrownBy(() -> fleet.world.run(create(MANAGER.with("image", Values.text("swarm:1.2.8")))))
-                .hasMessageContaining("a: it has no image swarm:1.2.8, and no registry gives it one")
+                .hasMessageContaining("a: image swarm:1.2.8 is not on the engine and could not be pulled")
                 .hasMessageContaining("manifest for swarm:1.2.8 not found")
                 .hasMessageContaining("engine { preload = [\"swarm.tar\"] }");
         assertThat(containers.all())
-                .as("the one that runs goes only when there is another")
+                .as("the running container is removed only after the new image is available")
                 .hasSize(2);
     }
 
     @Test
-    void a_container_of_others_is_neither_taken_nor_removed() throws Exception {
+    void neither_adopts_nor_removes_a_foreign_container() throws Exception {
         containers.runByHand("swarm-agent-master", dockerMachines("manage"));
 
         assertThat(fleet.world.look(type, A, java.util.Optional.of(MANAGER)))
@@ -234,16 +234,15 @@ class LegacyLifeTest {
                         Observed.Foreign.class,
                         foreign -> assertThat(foreign.why())
                                 .contains(
-                                        "a container swarm-agent-master is on a: skep did not make it; take it up (import {"
-                                                + " to = legacy_swarm.a, id = \"swarm-agent-master\" }, or skep adopt)"));
+                                        "container swarm-agent-master already exists on a: skep did not make it. Adopt it with `skep adopt`" + " or import { to = legacy_swarm.a, id = \"swarm-agent-master\" }"));
         assertThatThrownBy(() -> fleet.world.run(create(MANAGER)))
-                .hasMessageContaining("a: a container swarm-agent-master is there already: skep did not make it");
+                .hasMessageContaining("a: container swarm-agent-master already exists: skep did not make it");
         fleet.world.run(delete(MANAGER));
         assertThat(containers.all()).hasSize(1);
     }
 
     @Test
-    void docker_machines_containers_are_taken_up_without_a_change() throws Exception {
+    void adopts_docker_machine_containers_without_changing_them() throws Exception {
         dockerMachine();
         int before = fleet.engine("a").writes().size();
 
@@ -262,7 +261,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void what_is_typed_to_take_it_up_must_be_the_name_or_id_of_one_of_its_containers() throws Exception {
+    void import_id_must_be_the_name_or_id_of_one_of_the_containers() throws Exception {
         assertThat(fleet.world.adopt(type, A, MANAGER, "swarm-agent")).isInstanceOf(Observed.Absent.class);
         dockerMachine();
         assertThat(fleet.world.adopt(type, A, MANAGER, "other"))
@@ -275,11 +274,11 @@ class LegacyLifeTest {
                 .isInstanceOfSatisfying(
                         Observed.Foreign.class,
                         foreign -> assertThat(foreign.why())
-                                .isEqualTo("several containers are told to join: second, swarm-agent"));
+                                .isEqualTo("several containers run the join command: second, swarm-agent"));
     }
 
     @Test
-    void what_goes_altogether_goes_and_containers_of_users_stay() throws Exception {
+    void destroy_removes_swarm_containers_and_keeps_user_containers() throws Exception {
         made(MANAGER);
         containers.runByHand("web", EngineJson.object().put("Image", "nginx:1.27"));
 
@@ -295,7 +294,7 @@ class LegacyLifeTest {
     }
 
     @Test
-    void a_host_that_does_not_answer_is_never_without_them() throws Exception {
+    void an_unreachable_host_is_not_reported_as_absent() throws Exception {
         made(MANAGER);
         fleet.engine("a").silence();
 
@@ -314,7 +313,7 @@ class LegacyLifeTest {
         containers.runByHand("swarm-agent", dockerMachines("join"));
     }
 
-    /** What docker-machine asks an engine for. */
+    /** Returns the container creation request that docker-machine sends. */
     private static ObjectNode dockerMachines(String command) {
         String manage = "manage --tlsverify --tlscacert=/etc/docker/ca.pem --tlscert=/etc/docker/server.pem"
                 + " --tlskey=/etc/docker/server-key.pem -H tcp://0.0.0.0:3376 --strategy spread --advertise 10.0.0.10:3376 ";

@@ -32,7 +32,7 @@ class ContentLifeTest {
     private final ContentType secrets = new ContentType(ContentKind.SECRET);
 
     @Test
-    void a_content_is_made_once_under_a_name_of_its_own_and_seen_as_asked_for() throws Exception {
+    void create_is_idempotent_and_uses_a_digest_suffix() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(CONFIG, PAGE));
         fleet.world.run(create(CONFIG, PAGE));
@@ -47,7 +47,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void bytes_are_given_in_base64() throws Exception {
+    void accepts_binary_content_as_base64() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
 
         fleet.world.run(create(CONFIG, Entries.NONE.with("base64", Values.text("AAEC/w==\n"))));
@@ -58,7 +58,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void a_driver_and_a_template_are_told_and_no_content() throws Exception {
+    void sends_the_driver_and_template_without_content() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Entries spec = Entries.NONE
                 .with("template", Values.text("golang"))
@@ -79,17 +79,17 @@ class ContentLifeTest {
     }
 
     @Test
-    void what_holds_nothing_or_too_much_is_refused() throws Exception {
+    void rejects_empty_and_oversized_content() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
 
         assertThatThrownBy(() -> fleet.world.run(create(SECRET, spec("x".repeat(500 * 1024 + 1)))))
                 .isInstanceOf(UserError.class)
-                .hasMessage("secret.db holds 512,001 bytes; a secret has 1 to 512,000");
-        assertThatThrownBy(() -> fleet.world.run(create(SECRET, spec("")))).hasMessageContaining("holds 0 bytes");
+                .hasMessage("secret.db contains 512,001 bytes, but a secret must contain 1 to 512,000 bytes");
+        assertThatThrownBy(() -> fleet.world.run(create(SECRET, spec("")))).hasMessageContaining("contains 0 bytes");
     }
 
     @Test
-    void the_name_tells_the_content_and_nothing_of_it_in_clear() {
+    void name_depends_on_the_content_without_revealing_it() {
         String lineage = Fleet.OURS.lineage();
         String name = ContentName.of(SECRET, spec("hunter2"), lineage);
 
@@ -101,7 +101,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void another_content_is_seen_as_a_difference_and_the_same_from_another_place_is_not() throws Exception {
+    void changed_content_is_a_difference_but_a_changed_source_is_not() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(SECRET, spec("one")));
         Value moved = new Value.Secret(Values.text("one"), new Value.Source("var.db", Entries.NONE));
@@ -118,7 +118,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void labels_are_changed_where_it_stands() throws Exception {
+    void updates_labels_in_place() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(CONFIG, PAGE));
         Entries after = PAGE.with("labels", Values.textEntries(Map.of("team", "red")));
@@ -131,7 +131,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void the_former_one_goes_once_no_service_uses_it_and_the_new_one_stays() throws Exception {
+    void removes_the_deposed_secret_once_unused_and_keeps_the_new_one() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(SECRET, spec("one")));
         String former =
@@ -159,7 +159,7 @@ class ContentLifeTest {
     }
 
     @Test
-    void all_go_when_it_is_wanted_no_more_and_those_of_others_stay() throws Exception {
+    void destroy_removes_all_versions_and_keeps_foreign_secrets() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(SECRET, spec("one")));
         fleet.world.run(create(SECRET, spec("two")));

@@ -43,7 +43,7 @@ class DockerDifferentialTest {
     private static final int SEEDS = Integer.getInteger("skep.stacks", 24);
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** The attributes that a key sets, where it is not the one of the same name. */
+    /** The attributes that each Compose key sets, for the keys that do not set the attribute of the same name. */
     private static final Map<String, Set<String>> ATTRIBUTES = Map.ofEntries(
             Map.entry("command", Set.of("args")),
             Map.entry("configs", Set.of("config")),

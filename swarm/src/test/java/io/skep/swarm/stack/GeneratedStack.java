@@ -16,7 +16,10 @@ final class GeneratedStack {
 
     private static final int SERVICES = 12;
 
-    /** What a line of a Compose file sets: a key of a service, or with an empty service a top-level section. */
+    /**
+     * Identifies what a line of a Compose file sets: a key of a service or, if the service is empty, a top-level
+     * section.
+     */
     record Setting(String service, String key) {}
 
     /** Each line is a key and one of its values. Each "@" stands for a random string. */

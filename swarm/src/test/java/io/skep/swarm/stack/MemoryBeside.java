@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Files and an environment in memory. */
+/** In-memory files and environment variables for tests. */
 public final class MemoryBeside implements Beside {
 
     private final Map<String, String> files = new TreeMap<>();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What each key of a Compose file's service becomes. */
+/** Tests how each key of a Compose service is converted. */
 class ServiceLoweringTest {
 
     @ParameterizedTest
@@ -63,7 +63,7 @@ class ServiceLoweringTest {
     }
 
     @Test
-    void a_test_of_health_is_words_or_a_line_for_a_shell() {
+    void converts_string_and_list_healthcheck_tests() {
         assertThat(Stacked.service("healthcheck: { test: curl -f x }").web("health"))
                 .isEqualTo("{ command = [\"CMD-SHELL\", \"curl -f x\"] }");
         assertThat(Stacked.service("healthcheck: { test: [CMD, x], interval: 90s, retries: 3 }")
@@ -74,7 +74,7 @@ class ServiceLoweringTest {
     }
 
     @Test
-    void the_environment_is_files_then_what_is_written_then_what_is_around() {
+    void environment_overrides_env_files_and_bare_names_are_inherited() {
         Stacked stacked = Stacked.service("""
                 env_file: [one.env, { path: none.env, required: false }]
                 environment: [B=here, AROUND, NOWHERE]
@@ -85,7 +85,7 @@ class ServiceLoweringTest {
     }
 
     @Test
-    void a_service_and_its_containers_bear_the_labels_of_the_stack() {
+    void adds_stack_labels_to_the_service_and_its_containers() {
         Stacked stacked = Stacked.service("labels: [a=1]\ndeploy: { labels: { b: 2 } }");
 
         assertThat(stacked.web("labels"))
@@ -107,7 +107,7 @@ class ServiceLoweringTest {
                 "{ target: 80, published: \"8080\", mode: host } | 8080:80/tcp host",
                 "{ target: 53, protocol: udp } | 53/udp"
             })
-    void ports_are_written_short_or_long(String written, String ports) {
+    void converts_ports_in_short_and_long_syntax(String written, String ports) {
         Stacked stacked = Stacked.service("ports: [" + (written.startsWith("{") ? written : '"' + written + '"') + "]");
 
         assertThat(stacked.web("port"))
@@ -128,20 +128,20 @@ class ServiceLoweringTest {
     }
 
     @Test
-    void an_address_to_publish_on_is_left_out() {
+    void ignores_the_host_ip_of_a_port_with_a_warning() {
         Stacked stacked = Stacked.service("ports: [\"127.0.0.1:8080:80\", \"[::1]:81:81\", \"bad\"]");
 
         stacked.resources();
 
         assertThat(stacked.said())
                 .containsExactly(
-                        "compose.yaml:4:13: Left out in a swarm; \"services.web.ports.host_ip\": A swarm publishes on every address of its nodes.",
-                        "compose.yaml:4:34: Left out in a swarm; \"services.web.ports.host_ip\": A swarm publishes on every address of its nodes.",
+                        "compose.yaml:4:13: Ignored in a swarm; \"services.web.ports.host_ip\": A swarm publishes ports on all addresses of its nodes.",
+                        "compose.yaml:4:34: Ignored in a swarm; \"services.web.ports.host_ip\": A swarm publishes ports on all addresses of its nodes.",
                         "compose.yaml:4:49: Invalid Compose file; \"services.web.ports\": A port is written \"PUBLISHED:TARGET\", such as \"8080:80\". Each is a number up to 65535, or an ascending range.");
     }
 
     @Test
-    void mounts_are_written_short_or_long() {
+    void converts_mounts_in_short_and_long_syntax() {
         Stacked stacked = Stacked.of("""
                 services:
                   web:
@@ -177,24 +177,24 @@ class ServiceLoweringTest {
                 "volumes: [\"/a:/b:z\"] | volumes",
                 "platform: linux/arm/v7 | platform"
             })
-    void what_a_swarm_cannot_do_is_told_and_the_rest_goes_on(String key, String path) {
+    void warns_about_an_unsupported_setting_and_continues(String key, String path) {
         Stacked stacked = Stacked.service(key);
 
         assertThat(stacked.resources()).isNotEmpty();
         assertThat(stacked.said())
                 .singleElement()
                 .asString()
-                .contains("Left out in a swarm; \"services.web." + path + "\": ");
+                .contains("Ignored in a swarm; \"services.web." + path + "\": ");
     }
 
     @Test
-    void a_mount_of_the_shared_memory_counts_before_its_size() {
+    void an_explicit_shared_memory_mount_overrides_shm_size() {
         assertThat(Stacked.service("shm_size: 1g\ntmpfs: /dev/shm:size=2k").web("mount"))
                 .isEqualTo("[{ read_only = false, target = \"/dev/shm\", tmpfs = { size = 2048 }, type = \"tmpfs\" }]");
     }
 
     @Test
-    void a_path_beside_the_file_cannot_be_mounted() {
+    void rejects_a_relative_bind_mount_and_an_undefined_volume() {
         Stacked stacked = Stacked.service("volumes: [\"./conf:/etc/conf\", \"nowhere:/x\"]");
 
         stacked.resources();
@@ -202,13 +202,13 @@ class ServiceLoweringTest {
         assertThat(stacked.said())
                 .satisfiesExactly(
                         path -> assertThat(path)
-                                .startsWith("compose.yaml:4:15: Path of this machine;")
+                                .startsWith("compose.yaml:4:15: Local path in a bind mount;")
                                 .contains("mounts ./conf"),
-                        unknown -> assertThat(unknown).contains("\"nowhere\" is not among the volumes"));
+                        unknown -> assertThat(unknown).contains("\"nowhere\" is not defined in the top-level volumes"));
     }
 
     @Test
-    void secrets_and_configs_are_files_of_a_task() {
+    void mounts_secrets_and_configs_as_files() {
         Stacked stacked = Stacked.of("""
                 services:
                   web:
@@ -233,7 +233,7 @@ class ServiceLoweringTest {
     }
 
     @Test
-    void a_service_has_its_short_name_in_every_network_it_joins() {
+    void adds_the_short_service_name_as_an_alias_on_every_network() {
         Stacked stacked = Stacked.of("""
                 services:
                   web:
@@ -248,6 +248,6 @@ class ServiceLoweringTest {
         assertThat(stacked.said())
                 .first()
                 .isEqualTo(
-                        "compose.yaml:4:42: Left out in a swarm; \"services.web.networks.front.ipv4_address\": A swarm chooses it for each task.");
+                        "compose.yaml:4:42: Ignored in a swarm; \"services.web.networks.front.ipv4_address\": The swarm assigns this setting for each task.");
     }
 }

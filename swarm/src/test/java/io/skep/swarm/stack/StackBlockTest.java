@@ -29,7 +29,7 @@ class StackBlockTest {
             """;
 
     @Test
-    void its_parts_are_named_as_docker_stack_deploy_names_them() {
+    void names_resources_as_docker_stack_deploy_does() {
         Stacked stacked = Stacked.of(WHOLE);
         stacked.beside.set("DB", "swordfish");
 
@@ -48,7 +48,7 @@ class StackBlockTest {
     }
 
     @Test
-    void everything_bears_the_label_of_the_stack_and_the_place_in_the_file() {
+    void every_resource_has_the_stack_label_and_its_source_location() {
         Stacked stacked = Stacked.of(WHOLE);
         stacked.beside.set("DB", "swordfish");
 
@@ -60,7 +60,7 @@ class StackBlockTest {
     }
 
     @Test
-    void an_instance_and_one_in_a_module_have_names_of_their_own() {
+    void prefixes_names_for_instances_and_modules() {
         Stacked each = Stacked.service("").at("stack.shop[\"a\"]");
         assertThat(each.byAddress()).containsOnlyKeys("network.shop-a_default", "service.shop-a_web");
 
@@ -73,7 +73,7 @@ class StackBlockTest {
     }
 
     @Test
-    void what_a_secret_holds_is_a_secret_and_its_source_says_where_it_is_to_be_had() {
+    void secret_content_is_sensitive_and_records_its_source() {
         Stacked stacked = Stacked.of("""
                 services: { web: { image: nginx } }
                 secrets:
@@ -95,13 +95,13 @@ class StackBlockTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"P=\"p $x\"", "P = p$x", "P=${Q}", "P=p\nP=q", "P=\"p\\n\""})
-    void a_secret_of_a_line_that_is_more_than_its_text_is_to_be_had_from_the_environment(String line) {
+    void a_secret_from_a_nonliteral_dotenv_line_is_sourced_from_the_environment(String line) {
         assertThat(sourceOfSecret(line)).isEqualTo("environment(\"P\")");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"A=1\nP=p-1", "P: \"p 1\"\r\n", "  export P=p=1 ", "P='p $x'"})
-    void a_secret_of_a_line_of_dotenv_is_to_be_had_there_again(String line) {
+    void a_secret_from_a_literal_dotenv_line_is_sourced_from_that_file(String line) {
         assertThat(sourceOfSecret(line)).startsWith("sensitive(regex(").endsWith("file(\".env\"))[0])");
     }
 
@@ -123,7 +123,7 @@ class StackBlockTest {
     }
 
     @Test
-    void a_sensitive_variable_is_not_filled_into_a_text() {
+    void refuses_to_interpolate_a_sensitive_variable() {
         Stacked stacked = Stacked.service("environment: { URL: \"http://${P}@x\" }");
         stacked.put(
                 "environment",
@@ -134,12 +134,12 @@ class StackBlockTest {
         assertThat(stacked.said())
                 .singleElement()
                 .asString()
-                .startsWith("compose.yaml:4:25: Sensitive variable in a text;")
+                .startsWith("compose.yaml:4:25: Sensitive variable in a string;")
                 .doesNotContain("hunter2");
     }
 
     @Test
-    void the_block_counts_before_the_process_and_the_process_before_the_file_of_variables() {
+    void block_variables_override_the_environment_which_overrides_dotenv() {
         Stacked stacked = Stacked.of("services: { web: { image: \"$A-$B-$C\" } }");
         stacked.beside
                 .with(".env", "A=file\nB=file\nC=file\n")
@@ -151,7 +151,7 @@ class StackBlockTest {
     }
 
     @Test
-    void what_a_swarm_cannot_do_is_a_warning_and_in_a_strict_stack_an_error() {
+    void unsupported_keys_are_warnings_or_errors_in_a_strict_stack() {
         String keys = "build: .\ncontainer_name: shop-web\nprivileged: false\nrestart: always";
         Stacked usual = Stacked.service(keys);
         Stacked strict = Stacked.service(keys).put("strict", Values.bool(true));
@@ -160,16 +160,16 @@ class StackBlockTest {
         assertThat(usual.problems().hasErrors()).isFalse();
         assertThat(usual.said())
                 .containsExactly(
-                        "compose.yaml:4:5: Left out in a swarm; \"services.web.build\": A swarm builds no images. Build it before, push it, and name it under image.",
-                        "compose.yaml:5:5: Left out in a swarm; \"services.web.container_name\": A service has tasks, whose containers the swarm names.",
-                        "compose.yaml:7:5: Left out in a swarm; \"services.web.restart\": Tasks are replaced as deploy.restart_policy says.");
+                        "compose.yaml:4:5: Ignored in a swarm; \"services.web.build\": A swarm does not build images. Build and push the image first, then set \"image\".",
+                        "compose.yaml:5:5: Ignored in a swarm; \"services.web.container_name\": The swarm names the containers of a service's tasks.",
+                        "compose.yaml:7:5: Ignored in a swarm; \"services.web.restart\": A swarm restarts tasks according to deploy.restart_policy.");
         strict.resources();
         assertThat(strict.problems().hasErrors()).isTrue();
-        assertThat(strict.said()).hasSize(3).allMatch(said -> said.contains("Not in a swarm"));
+        assertThat(strict.said()).hasSize(3).allMatch(said -> said.contains("Not supported in a swarm"));
     }
 
     @Test
-    void the_schema_of_compose_is_kept_and_a_misspelt_key_is_told_at_its_place() {
+    void reports_schema_violations_and_misspelled_keys_at_their_location() {
         Stacked stacked = Stacked.service("imagee: x\ndeploy: { replica: 2, mode: [1] }\nports: { a: b }");
 
         assertThat(stacked.resources()).isEmpty();
@@ -183,7 +183,7 @@ class StackBlockTest {
     }
 
     @Test
-    void what_is_missing_is_told_where_it_is_asked_for() {
+    void reports_missing_inputs_where_they_are_referenced() {
         Stacked none = new Stacked();
         none.resources();
         assertThat(none.said()).containsExactly("main.hcl:1:1: File cannot be read; There is no file compose.yaml.");
@@ -197,13 +197,13 @@ class StackBlockTest {
         assertThat(stacked.said())
                 .contains(
                         "compose.yaml:2:17: File cannot be read; There is no file a.txt.",
-                        "compose.yaml:2:37: Wrong secret; \"secrets.b\" is to hold the variable B, which is not set.",
-                        "compose.yaml:3:12: Wrong config; \"configs.c\" says what it holds by one of file, environment and content, or is external.",
-                        "compose.yaml:1:13: Missing key; \"services.web\" does not say: The container image.");
+                        "compose.yaml:2:37: Invalid secret; \"secrets.b\" takes its content from the variable B, which is not set.",
+                        "compose.yaml:3:12: Invalid config; \"configs.c\" must set one of file, environment and content, or be external.",
+                        "compose.yaml:1:13: Missing key; \"services.web\" is missing a required setting: The container image.");
     }
 
     @Test
-    void a_service_that_no_asked_profile_names_is_left_out() {
+    void omits_services_without_an_active_profile() {
         String compose =
                 "services: { a: { image: a }, b: { image: b, profiles: [x] }, c: { image: c, profiles: [y] } }";
 
@@ -216,7 +216,7 @@ class StackBlockTest {
     }
 
     @Test
-    void circles_of_extends_and_include_end() {
+    void reports_circular_extends_and_includes() {
         Stacked extending = Stacked.of("services: { a: { extends: b }, b: { extends: a } }");
         extending.resources();
         assertThat(extending.said()).anyMatch(said -> said.contains("Circular extends"));
@@ -227,17 +227,17 @@ class StackBlockTest {
     }
 
     @Test
-    void two_included_services_of_one_name_must_be_the_same() {
+    void rejects_conflicting_included_services() {
         Stacked stacked = Stacked.of("include: [a.yaml]\nservices: { web: { image: x } }");
         stacked.beside.with("a.yaml", "services: { web: { image: y } }");
 
         stacked.resources();
 
-        assertThat(stacked.said()).singleElement().asString().startsWith("compose.yaml:2:13: Included twice;");
+        assertThat(stacked.said()).singleElement().asString().startsWith("compose.yaml:2:13: Conflicting included definition;");
     }
 
     @Test
-    void a_value_known_after_apply_is_too_late_for_a_stack() {
+    void rejects_a_variable_known_only_after_apply() {
         Stacked stacked = Stacked.service("");
         stacked.put(
                 "environment",
@@ -246,11 +246,11 @@ class StackBlockTest {
 
         stacked.resources();
 
-        assertThat(stacked.said()).singleElement().asString().contains("Known too late");
+        assertThat(stacked.said()).singleElement().asString().contains("Value not known until apply");
     }
 
     @Test
-    void a_network_is_an_overlay_with_what_the_file_says() {
+    void converts_a_network_to_an_overlay_with_its_settings() {
         Stacked stacked = Stacked.of("""
                 services: { web: { image: nginx, networks: [a, b] } }
                 networks:
@@ -277,11 +277,11 @@ class StackBlockTest {
         assertThat(ValuePrinter.line(in(resources, "network.backbone").spec())).contains("internal = true");
         assertThat(stacked.said())
                 .containsExactly(
-                        "compose.yaml:4:5: Left out in a swarm; \"networks.driver\": A bridge is of one host. The network is an overlay.");
+                        "compose.yaml:4:5: Ignored in a swarm; \"networks.driver\": A bridge network is limited to one host. skep creates an overlay network instead.");
     }
 
     @Test
-    void a_config_that_is_text_is_kept_as_text() {
+    void keeps_a_text_config_as_text() {
         Stacked stacked = Stacked.of("services: { web: { image: a } }\nconfigs: { c: { file: sub/c.txt } }\n");
         stacked.beside.with("sub/c.txt", "grün");
 
@@ -289,18 +289,18 @@ class StackBlockTest {
     }
 
     @Test
-    void a_variable_that_is_not_set_is_told_once() {
+    void reports_an_unset_variable_once() {
         Stacked stacked = Stacked.service("labels: { a: $NONE, b: \"${NONE}\" }");
 
         stacked.resources();
 
         assertThat(stacked.said())
                 .containsExactly(
-                        "compose.yaml:4:18: Variable not set; The variable NONE is not set; it is taken as empty.");
+                        "compose.yaml:4:18: Variable not set; The variable NONE is not set. skep uses an empty string.");
     }
 
     @Test
-    void files_of_a_folder_have_their_paths_from_there() {
+    void resolves_paths_relative_to_each_compose_file() {
         Stacked stacked = new Stacked().put("compose", Values.texts(List.of("deploy/a.yaml", "deploy/b.yaml")));
         stacked.beside
                 .with(

@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A stack {@code shop} in a test: its block, what stands beside it, and what came of it. */
+/**
+ * A test fixture for a stack named {@code shop}: its block, its files and environment, and the resulting resources and
+ * diagnostics.
+ */
 public final class Stacked {
 
     public final MemoryBeside beside = new MemoryBeside();
@@ -35,7 +38,7 @@ public final class Stacked {
         return stacked;
     }
 
-    /** One with a service {@code web} that says this. */
+    /** Creates a stack whose {@code web} service has the given keys. */
     public static Stacked service(String keys) {
         return of("services:\n  web:\n    image: nginx\n    " + keys.strip().replace("\n", "\n    ") + "\n");
     }
@@ -56,19 +59,19 @@ public final class Stacked {
                 .resources(new EvaluatedBlock(address, body, new TreeMap<>(), new TreeSet<>(), place, problems, beside));
     }
 
-    /** The resources by their addresses. */
+    /** Returns the resources by address. */
     Map<String, Resource> byAddress() {
         Map<String, Resource> byAddress = new TreeMap<>();
         resources().forEach(each -> byAddress.put(each.address().toString(), each));
         return byAddress;
     }
 
-    /** The resource of an address that there is. */
+    /** Returns the resource at an address, which must exist. */
     public Resource resource(String address) {
         return Objects.requireNonNull(byAddress().get(address), address);
     }
 
-    /** An attribute of the service {@code web}, as text with spaces inside its braces. */
+    /** Returns an attribute of the {@code web} service as text, with spaces inside its braces. */
     public String web(String attribute) {
         Resource web = byAddress().get("service.shop_web");
         return web == null
@@ -78,7 +81,7 @@ public final class Stacked {
                         .replaceAll("(?<!\\{)}", " }");
     }
 
-    /** What was said, by place. */
+    /** Returns the diagnostics as strings, ordered by location. */
     public List<String> said() {
         return problems.list().stream().map(Diagnostic::toString).toList();
     }

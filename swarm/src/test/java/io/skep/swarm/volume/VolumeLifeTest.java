@@ -50,7 +50,7 @@ class VolumeLifeTest {
     private final VolumeType type = new VolumeType();
 
     @Test
-    void the_document_of_a_new_volume() {
+    void builds_the_create_request() {
         assertThat(EngineJson.write(VolumeDocument.create(DATA, FULL, Fleet.OURS))).isEqualTo("""
                         {"Name":"data","Driver":"csi","DriverOpts":{"tier":"ssd"},"Labels":{"io.skep.topology":"shop",\
                         "io.skep.lineage":"3f0c6f3e-0000-4000-8000-000000000001","io.skep.address":"volume.data",\
@@ -63,7 +63,7 @@ class VolumeLifeTest {
     }
 
     @Test
-    void a_volume_is_made_once_and_seen_as_asked_for() throws Exception {
+    void create_is_idempotent_and_leaves_no_drift() throws Exception {
         for (Entries spec : List.of(PLAIN, FULL)) {
             Fleet fleet = fleet();
             fleet.world.run(create(spec));
@@ -79,7 +79,7 @@ class VolumeLifeTest {
     }
 
     @Test
-    void its_availability_is_changed_where_it_stands_and_everything_else_makes_it_anew() throws Exception {
+    void updates_availability_in_place_and_replaces_for_other_changes() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(FULL));
         Entries after = FULL.with("availability", Values.text("drain"));
@@ -100,7 +100,7 @@ class VolumeLifeTest {
     }
 
     @Test
-    void one_that_is_changed_by_somebody_else_meanwhile_is_read_again() throws Exception {
+    void updates_availability_with_the_current_version() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(PLAIN));
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
@@ -112,7 +112,7 @@ class VolumeLifeTest {
     }
 
     @Test
-    void a_volume_in_use_is_drained_before_it_goes() throws Exception {
+    void drains_a_volume_in_use_before_removing_it() throws Exception {
         Fleet fleet = fleet();
         fleet.world.run(create(PLAIN));
         EngineApi engine = new EngineApi("a", fleet.engine("a"));
@@ -131,7 +131,7 @@ class VolumeLifeTest {
     }
 
     @Test
-    void a_volume_of_others_is_neither_taken_nor_removed() throws Exception {
+    void neither_adopts_nor_removes_a_foreign_volume() throws Exception {
         Fleet fleet = fleet();
         new EngineApi("a", fleet.engine("a"))
                 .post(
@@ -140,13 +140,13 @@ class VolumeLifeTest {
 
         assertThat(fleet.world.look(type, DATA, Optional.of(PLAIN))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.world.run(create(PLAIN)))
-                .hasMessageContaining("A volume data is in the swarm already: skep did not make it");
+                .hasMessageContaining("A volume named data already exists in the swarm: skep did not make it");
         fleet.world.run(type.steps(new Change.Delete(DATA, PLAIN, "gone"), new FakePlanContext()));
         assertThat(fleet.swarmOf("a").objects("volumes")).hasSize(1);
     }
 
     @Test
-    void an_engine_that_has_no_cluster_volumes_yet_is_named_with_its_version() throws Exception {
+    void reports_the_api_version_of_an_engine_without_cluster_volumes() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.engine("a").speaks("1.41");
 

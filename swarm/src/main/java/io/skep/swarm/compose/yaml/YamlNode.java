@@ -8,22 +8,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** A part of a Compose file with its place; immutable. Keys are in the order written, and merge keys are carried out. */
+/**
+ * An immutable node of a Compose file with its source location. Mapping keys keep their order, and YAML merge keys are
+ * already resolved.
+ */
 public sealed interface YamlNode {
 
-    /** Where its value is written. */
+    /** Returns the source location of the value. */
     SourceRange range();
 
-    /** What the file asks of a merge with the files before it. */
+    /** Returns how the value is merged with that of earlier files. */
     Merging merging();
 
-    /** What a tag of Compose says of a merge. */
+    /** The merge behavior that a Compose tag selects. */
     enum Merging {
-        /** No tag: as the rules of the key say. */
+        /** No tag: the key's merge rule applies. */
         USUAL,
-        /** {@code !reset}: what the files before say is taken out. */
+        /** {@code !reset}: the value from earlier files is removed. */
         RESET,
-        /** {@code !override}: it takes the place of what the files before say. */
+        /** {@code !override}: the value replaces that of earlier files. */
         OVERRIDE
     }
 
@@ -36,7 +39,7 @@ public sealed interface YamlNode {
         NOTHING
     }
 
-    /** A mapping. */
+    /** A YAML mapping. */
     record Mapping(SequencedMap<String, Entry> entries, SourceRange range, Merging merging) implements YamlNode {
         public Mapping {
             entries = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(entries));
@@ -46,40 +49,40 @@ public sealed interface YamlNode {
             this(new LinkedHashMap<>(entries), range, Merging.USUAL);
         }
 
-        /** The value of a key that is there and is not null. */
+        /** Returns the value of a key, or empty if the key is absent or null. */
         public Optional<YamlNode> get(String key) {
             return Optional.ofNullable(entries.get(key)).map(Entry::value).filter(value -> !nothing(value));
         }
 
-        /** The mapping under a key; an empty one where there is none. */
+        /** Returns the mapping under a key, or an empty mapping if there is none. */
         public Mapping mapping(String key) {
             return get(key).orElse(null) instanceof Mapping inner ? inner : new Mapping(Map.of(), range);
         }
 
-        /** The text of a scalar under a key. */
+        /** Returns the text of the scalar under a key. */
         public Optional<String> text(String key) {
             return get(key).flatMap(YamlNode::text);
         }
 
-        /** Where a key is written; the mapping's own place where it is not. */
+        /** Returns the location of a key, or that of the mapping if the key is absent. */
         public SourceRange place(String key) {
             Entry entry = entries.get(key);
             return entry == null ? range : entry.place();
         }
 
-        /** The same with one key. */
+        /** Returns a copy with the entry added or replaced. */
         public Mapping with(String key, Entry entry) {
             SequencedMap<String, Entry> more = new LinkedHashMap<>(entries);
             more.put(key, entry);
             return new Mapping(more, range, merging);
         }
 
-        /** The same with another value under a key that is there. */
+        /** Returns a copy with a new value for an existing key. */
         public Mapping with(String key, YamlNode value) {
             return with(key, new Entry(place(key), value));
         }
 
-        /** The same without a key. */
+        /** Returns a copy without the key. */
         public Mapping without(String key) {
             SequencedMap<String, Entry> fewer = new LinkedHashMap<>(entries);
             fewer.remove(key);
@@ -88,13 +91,13 @@ public sealed interface YamlNode {
     }
 
     /**
-     * A value under its key.
+     * The value of a mapping entry.
      *
-     * @param place of the key
+     * @param place the location of the key
      */
     record Entry(SourceRange place, YamlNode value) {}
 
-    /** A list. */
+    /** A YAML sequence. */
     record Items(List<YamlNode> items, SourceRange range, Merging merging) implements YamlNode {
         public Items {
             items = List.copyOf(items);
@@ -105,31 +108,31 @@ public sealed interface YamlNode {
         }
     }
 
-    /** A scalar as it is written, quotes and escapes resolved. */
+    /** A YAML scalar. Its text is as written, with quotes and escapes resolved. */
     record Scalar(String text, Kind kind, SourceRange range, Merging merging) implements YamlNode {
         public Scalar(String text, Kind kind, SourceRange range) {
             this(text, kind, range, Merging.USUAL);
         }
     }
 
-    /** A text at a place. */
+    /** Creates a string scalar at a location. */
     static Scalar text(String text, SourceRange range) {
         return new Scalar(text, Kind.TEXT, range);
     }
 
-    /** Whether a value is null. */
+    /** Returns whether a value is YAML's null. */
     static boolean nothing(YamlNode value) {
         return value instanceof Scalar scalar && scalar.kind() == Kind.NOTHING;
     }
 
-    /** The text of a scalar that is not null. */
+    /** Returns the text of a scalar, or empty for null, a mapping or a sequence. */
     static Optional<String> text(YamlNode value) {
         return value instanceof Scalar scalar && scalar.kind() != Kind.NOTHING
                 ? Optional.of(scalar.text())
                 : Optional.empty();
     }
 
-    /** The items of a list; a scalar as a list of itself, as many keys of Compose allow. */
+    /** Returns the items of a sequence. A single value is treated as a list of one, as many Compose keys allow. */
     static List<YamlNode> items(YamlNode value) {
         return value instanceof Items list ? list.items() : nothing(value) ? List.of() : List.of(value);
     }

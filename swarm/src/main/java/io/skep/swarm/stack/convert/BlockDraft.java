@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A block of the topology's language as a Compose file asks for it: converted by the block's schema as if it were written
- * there, with the places of the Compose file. What the schema has no word for is told as left out.
+ * Builds a topology block from the keys of a Compose file. Values are converted by the block's schema as if they were
+ * written in the topology, but diagnostics point into the Compose file. Settings that the schema does not have are
+ * reported as unsupported.
  */
 final class BlockDraft {
 
-    private static final String NO_WORD = "skep's services cannot say it yet.";
+    private static final String NO_WORD = "skep does not support this setting yet.";
 
     private final Schema schema;
     private final String path;
@@ -30,8 +31,10 @@ final class BlockDraft {
     private final Map<String, List<BlockDraft>> blocks = new TreeMap<>();
 
     /**
-     * @param path of what it comes from, in messages: {@code services.web}
-     * @param place of that
+     * Creates an empty draft.
+     *
+     * @param path the Compose path to show in messages, such as {@code services.web}
+     * @param place the source location of that path
      */
     BlockDraft(Schema schema, String path, SourceRange place, UnsupportedKeys leftOut) {
         this.schema = schema;
@@ -40,7 +43,7 @@ final class BlockDraft {
         this.leftOut = leftOut;
     }
 
-    /** Sets an attribute to what a key of the file says. */
+    /** Sets an attribute to the value of a Compose key. */
     BlockDraft put(String name, Value value, String key, SourceRange written) {
         Optional<Attribute> attribute = schema.attribute(name);
         if (attribute.isEmpty()) {
@@ -52,18 +55,21 @@ final class BlockDraft {
         return this;
     }
 
-    /** Adds to the map that an attribute holds. */
+    /** Adds entries to a map attribute. */
     BlockDraft add(String name, Entries more, String key, SourceRange written) {
         Entries before = values.get(name) instanceof Entries entries ? entries : Entries.NONE;
         return put(name, before.overlaidWith(more), key, written);
     }
 
-    /** Whether the schema has an attribute. */
+    /** Returns whether the schema has the attribute. */
     boolean knows(String name) {
         return schema.attribute(name).isPresent();
     }
 
-    /** Begins a nested block; what is put into one that the schema does not have is told as left out, once. */
+    /**
+     * Starts a nested block, or returns the existing one if the block is not repeatable. If the schema has no such
+     * block, reports the key as unsupported and returns empty.
+     */
     Optional<BlockDraft> block(String name, String key, SourceRange written) {
         Optional<Nested> nested = schema.block(name);
         if (nested.isEmpty()) {
@@ -79,22 +85,22 @@ final class BlockDraft {
         return Optional.of(inner);
     }
 
-    /** Whether an attribute or nested block of this name is set. */
+    /** Returns whether an attribute or nested block with this name is set. */
     boolean has(String name) {
         return values.containsKey(name) || blocks.containsKey(name);
     }
 
-    /** Whether one of the nested blocks of a name that are begun says this. */
+    /** Returns whether any nested block of this type has the attribute set to the value. */
     boolean holds(String block, String name, Value value) {
         return blocks.getOrDefault(block, List.of()).stream().anyMatch(each -> value.equals(each.values.get(name)));
     }
 
-    /** The block with its defaults. */
+    /** Returns the block's values with defaults applied, and reports missing required attributes. */
     Entries entries() {
         TreeMap<String, Value> all = new TreeMap<>(values);
         for (Attribute attribute : schema.attributes()) {
             if (attribute.required() && !all.containsKey(attribute.name())) {
-                leftOut.problems().error("Missing key", "\"" + path + "\" does not say: " + attribute.meaning(), place);
+                leftOut.problems().error("Missing key", "\"" + path + "\" is missing a required setting: " + attribute.meaning(), place);
             }
             if (!(attribute.otherwise() instanceof Value.Nothing)) {
                 all.putIfAbsent(attribute.name(), attribute.otherwise());

@@ -14,58 +14,58 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One service of a stack on its way from the Compose file into the topology's words.
+ * A Compose service that is being converted to a {@code service} block.
  *
- * @param name its key in the file
- * @param service what the file says of it
- * @param draft the block {@code service} it becomes
- * @param stack the stack it is of
+ * @param name the service's key in the file
+ * @param service the service's definition in the file
+ * @param draft the {@code service} block being built
+ * @param stack the stack that the service belongs to
  */
 record ComposeService(String name, Mapping service, BlockDraft draft, StackModel stack) {
 
-    /** A key of the service, or of a mapping in it, as the attribute of a block; nothing where it is not written. */
+    /** Copies a scalar key of a mapping to an attribute of a block. Does nothing if the key is absent. */
     static void scalar(Mapping from, String key, String path, BlockDraft into, String attribute) {
         from.text(key).ifPresent(text -> into.put(attribute, Values.text(text), path, from.place(key)));
     }
 
-    /** Keys of a mapping as the attributes of the same names. */
+    /** Copies scalar keys of a mapping to the attributes with the same names. */
     static void scalars(Mapping from, BlockDraft into, String... keys) {
         for (String key : keys) {
             scalar(from, key, key, into, key);
         }
     }
 
-    /** A key of the service as an attribute. */
+    /** Copies a scalar key of the service to an attribute. */
     void scalar(String key, String attribute) {
         scalar(service, key, key, draft, attribute);
     }
 
-    /** A key of the service that holds a list, or one text, as an attribute. */
+    /** Copies a key of the service that holds a string or a list of strings to a list attribute. */
     void texts(String key, String attribute) {
         service.get(key).ifPresent(value -> draft.put(attribute, Values.texts(YamlNode.texts(value)), key, place(key)));
     }
 
-    /** A key of the service that holds names and texts as an attribute. */
+    /** Copies a key of the service that holds name-value pairs to a map attribute. */
     void dictionary(String key, String attribute) {
         service.get(key).ifPresent(value -> draft.put(attribute, dictionary(value), key, place(key)));
     }
 
-    /** Where a key of the service is written. */
+    /** Returns the source location of a key of the service. */
     SourceRange place(String key) {
         return service.place(key);
     }
 
-    /** A path in messages: {@code services.web.ports}. */
+    /** Returns the key's path for messages, such as {@code services.web.ports}. */
     String path(String key) {
         return "services." + name + "." + key;
     }
 
-    /** Tells of a key that is left out. */
+    /** Reports a key that is ignored because a swarm does not support it. */
     void leftOut(String key, String why, SourceRange place) {
         stack.leftOut().tell(path(key), why, place);
     }
 
-    /** Tells that a key is wrong. */
+    /** Reports an invalid key as an error. */
     void wrong(String key, String why, SourceRange place) {
         stack.leftOut().problems().error("Invalid Compose file", "\"" + path(key) + "\": " + why, place);
     }
@@ -77,12 +77,12 @@ record ComposeService(String name, Mapping service, BlockDraft draft, StackModel
 
     
 
-    /** Names and texts; a name without a value has an empty text. */
+    /** Converts name-value pairs to a map value. A name without a value maps to an empty string. */
     static Entries dictionary(YamlNode value) {
         return Values.textEntries(textMap(value));
     }
 
-    /** The same as a map. */
+    /** Converts name-value pairs to a sorted map. A name without a value maps to an empty string. */
     static Map<String, String> textMap(YamlNode value) {
         TreeMap<String, String> entries = new TreeMap<>();
         if (ComposeMerger.dictionary(value) instanceof Mapping mapping) {
@@ -93,12 +93,12 @@ record ComposeService(String name, Mapping service, BlockDraft draft, StackModel
         return entries;
     }
 
-    /** Names and values as one value. */
+    /** Wraps a map as a value. */
     static Value entries(Map<String, Value> entries) {
         return Entries.of(entries);
     }
 
-    /** The mapping under a key, where it is one. */
+    /** Returns the value of a key if it is a mapping. */
     static Optional<Mapping> inner(Mapping from, String key) {
         return from.get(key).filter(Mapping.class::isInstance).map(Mapping.class::cast);
     }

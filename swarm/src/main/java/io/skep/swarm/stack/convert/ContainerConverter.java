@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What runs in a task: image, words, user, limits of its processes. */
+/** Converts the container settings of a service, such as its image, command, user and process limits. */
 final class ContainerConverter {
 
     private ContainerConverter() {}
@@ -72,7 +72,9 @@ final class ContainerConverter {
         return words.or(() -> withComments);
     }
 
-    /** The engine's names of capabilities begin with CAP_, people's mostly do not. */
+    /**
+     * Converts a list of capabilities, adding the {@code CAP_} prefix that the engine requires and users usually omit.
+     */
     private static void capabilities(ComposeService written, String key) {
         written.service().get(key).ifPresent(value -> {
             List<String> names = YamlNode.texts(value).stream()
@@ -96,7 +98,10 @@ final class ContainerConverter {
         });
     }
 
-    /** {@code NAME:ADDRESS} and {@code NAME=ADDRESS}, or a mapping of names to one or several addresses. */
+    /**
+     * Converts {@code extra_hosts}: a list of {@code NAME:ADDRESS} or {@code NAME=ADDRESS}, or a mapping from names to
+     * one or more addresses.
+     */
     private static void hosts(ComposeService written) {
         written.service().get("extra_hosts").ifPresent(value -> {
             List<String> hosts = YamlNode.texts(ComposeMerger.hosts(value)).stream()

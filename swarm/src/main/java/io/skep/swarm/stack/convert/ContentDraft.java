@@ -16,14 +16,14 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A secret or config of a Compose file as the block of that name. What a secret holds is known here only to find out whether it
- * changed: plans and states hold where it comes from.
+ * Converts a secret or config of a Compose file to a {@code secret} or {@code config} block. A secret's content is read
+ * only to detect changes; plans and states store where it comes from.
  *
- * @param path of it in the file, for messages
+ * @param path the definition's path in the file, for messages
  */
 record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange place) {
 
-    /** Fills in the block; false where it cannot be, which is reported. */
+    /** Fills in the block. Reports an error and returns false if the content is not available. */
     boolean fill(Mapping content, BlockDraft draft) {
         draft.put("labels", stack.names().labels(content.get("labels")), "labels", place);
         ComposeService.scalar(content, "template_driver", "template_driver", draft, "template");
@@ -45,7 +45,7 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
             draft.put("value", Values.text(content.text("content").get()), "content", content.place("content"));
             return true;
         }
-        wrong("says what it holds by one of file, environment and content, or is external.", place);
+        wrong("must set one of file, environment and content, or be external.", place);
         return false;
     }
 
@@ -65,7 +65,7 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
         return true;
     }
 
-    /** What is text, so that a plan can show its lines. */
+    /** Decodes the bytes if they are valid UTF-8, so that a plan can show the content line by line. */
     private static Optional<String> text(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
@@ -84,12 +84,12 @@ record ContentDraft(StackModel stack, ContentKind kind, String path, SourceRange
                 : stack.variables().value(variable);
         value.ifPresent(found -> draft.put("value", found, "environment", written));
         if (value.isEmpty()) {
-            wrong("is to hold the variable " + variable + ", which is not set.", written);
+            wrong("takes its content from the variable " + variable + ", which is not set.", written);
         }
         return value.isPresent();
     }
 
     private void wrong(String what, SourceRange at) {
-        stack.leftOut().problems().error("Wrong " + kind.word(), "\"" + path + "\" " + what, at);
+        stack.leftOut().problems().error("Invalid " + kind.word(), "\"" + path + "\" " + what, at);
     }
 }

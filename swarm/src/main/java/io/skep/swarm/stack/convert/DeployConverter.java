@@ -11,14 +11,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code deploy} and {@code platform}: how many tasks there are and where, how they are rolled over and replaced. */
+/** Converts {@code deploy} and {@code platform}: replicas, placement, and the update, rollback and restart policies. */
 final class DeployConverter {
 
     private static final String[] ROLLOUT = {
         "parallelism", "delay", "failure_action", "monitor", "max_failure_ratio", "order"
     };
 
-    /** Those that nodes and images call alike; v8 is what every ARM of 64 bits is. */
+    /**
+     * The platforms that nodes and images name identically. The v8 variant is dropped, because every 64-bit ARM is v8.
+     */
     private static final Pattern PLATFORM =
             Pattern.compile("((?:linux|windows)/(?:amd64|arm64|ppc64le|riscv64|s390x))(?:/v8)?");
 
@@ -57,8 +59,7 @@ final class DeployConverter {
         } else {
             written.leftOut(
                     "platform",
-                    "A swarm may find no node by \"" + platform
-                            + "\". Say which may run it under deploy.placement.constraints: node.platform.arch.",
+                    "The platform \"" + platform + "\" may match no node in a swarm. Use a node.platform.arch constraint in deploy.placement.constraints.",
                     place);
         }
     }

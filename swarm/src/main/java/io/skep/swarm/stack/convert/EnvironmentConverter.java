@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The environment of a service: its files in their order, then what is written; a name alone has the value it has around. */
+/**
+ * Converts a service's environment: first each {@code env_file} in order, then {@code environment}. A name without a
+ * value inherits the value of the stack's variable.
+ */
 final class EnvironmentConverter {
 
     private static final Value EMPTY = Values.text("");
@@ -26,7 +29,7 @@ final class EnvironmentConverter {
     private final DeployDifferences differences;
     private final Map<String, Value> environment = new TreeMap<>();
 
-    /** Where the {@code env_file} that set a variable is named. */
+    /** For each variable, the location of the {@code env_file} entry that set it. */
     private final Map<String, SourceRange> fromFile = new TreeMap<>();
 
     private EnvironmentConverter(ComposeService written) {
@@ -121,7 +124,7 @@ final class EnvironmentConverter {
                 }));
     }
 
-    /** Whether none of the variables that a file copies into text is sensitive. Reports those that are. */
+    /** Reports each sensitive variable that a file would copy into plain text, and returns whether there are none. */
     static boolean hidesSecrets(ComposeService written, Set<String> copied, SourceRange place) {
         List<String> sensitive =
                 copied.stream().filter(written.stack().variables()::secret).toList();

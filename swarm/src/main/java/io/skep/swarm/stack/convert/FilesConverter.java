@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Secrets and configs as files in a task, in both spellings. */
+/**
+ * Converts the {@code secrets} and {@code configs} of a service, in short or long syntax, to files mounted in its
+ * tasks.
+ */
 final class FilesConverter {
 
     private FilesConverter() {}
@@ -61,18 +64,24 @@ final class FilesConverter {
         return octal(mode);
     }
 
-    /** How a spec refers to a secret or config that the service names by its key; where the file has none that is reported. */
+    /**
+     * Returns the spec's reference to the secret or config with this key. Reports an error and returns empty if the
+     * file does not define it.
+     */
     static Optional<Value> reference(ComposeService written, String kind, String key, SourceRange place) {
         String section = kind + "s";
         Optional<Mapping> declared = written.stack().declared(section, key);
         if (declared.isEmpty()) {
-            written.wrong(section, "There is no \"" + key + "\" among the " + section + " of the file.", place);
+            written.wrong(section, "\"" + key + "\" is not defined in the top-level " + section + ".", place);
         }
         return declared.map(content -> written.stack().address(kind, key, content))
                 .map(address -> Values.text(StackNames.reference(address)));
     }
 
-    /** Permissions in four octal digits: a number is octal where it begins with a zero, text always is. */
+    /**
+     * Formats a file mode as four octal digits. A YAML number is octal only if it starts with a zero; a string is
+     * always octal.
+     */
     static Value octal(YamlNode mode) {
         String text = YamlNode.text(mode).orElse("");
         String digits = YamlNumber.parse(text)

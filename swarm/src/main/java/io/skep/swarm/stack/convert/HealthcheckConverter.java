@@ -7,7 +7,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code healthcheck}: a text is run by a shell, and no test means that of the image. */
+/** Converts {@code healthcheck}. A string test runs in a shell, and a missing test selects the image's own. */
 final class HealthcheckConverter {
 
     private HealthcheckConverter() {}

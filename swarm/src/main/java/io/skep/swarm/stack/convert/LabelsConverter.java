@@ -10,7 +10,10 @@ import io.skep.swarm.compose.yaml.YamlNode;
 import java.util.List;
 import java.util.Optional;
 
-/** Labels of a service and of its containers, with those by which {@code docker stack} knows its own. */
+/**
+ * Converts the labels of a service and its containers, and adds those by which {@code docker stack} recognizes its
+ * services.
+ */
 final class LabelsConverter {
 
     private static final String IMAGE = "com.docker.stack.image";

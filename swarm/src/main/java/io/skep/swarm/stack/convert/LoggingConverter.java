@@ -3,7 +3,7 @@ package io.skep.swarm.stack.convert;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 
-/** {@code logging}; options without a driver are those of {@code json-file}, which engines usually log with. */
+/** Converts {@code logging}. Options without a driver apply to {@code json-file}, the usual default of engines. */
 final class LoggingConverter {
 
     private LoggingConverter() {}

@@ -7,13 +7,13 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Map;
 
-/** A network of a Compose file as the block {@code network}. */
+/** Converts a network of a Compose file to a {@code network} block. */
 final class NetworkDraft {
 
     private static final String ENCRYPTED = "encrypted";
     private static final String MTU = "com.docker.network.driver.mtu";
     private static final Map<String, String> WITHOUT_IN_POOL =
-            Map.of("aux_addresses", "A swarm keeps no such addresses. Leave a gap with ip_range.");
+            Map.of("aux_addresses", "A swarm does not reserve auxiliary addresses. Exclude them with ip_range.");
 
     private NetworkDraft() {}
 
@@ -23,7 +23,7 @@ final class NetworkDraft {
                 stack.leftOut()
                         .tell(
                                 "networks.driver",
-                                "A bridge is of one host. The network is an overlay.",
+                                "A bridge network is limited to one host. skep creates an overlay network instead.",
                                 network.place("driver"));
             } else {
                 draft.put("driver", Values.text(driver), "driver", network.place("driver"));
@@ -33,14 +33,16 @@ final class NetworkDraft {
         ComposeService.scalar(network, "enable_ipv6", "enable_ipv6", draft, "ipv6");
         if (network.text("enable_ipv4").filter("false"::equals).isPresent()) {
             SourceRange place = network.place("enable_ipv4");
-            stack.leftOut().tell("networks.enable_ipv4", "Every network of a swarm has IPv4 addresses.", place);
+            stack.leftOut().tell("networks.enable_ipv4", "Swarm networks always have IPv4 addresses.", place);
         }
         options(network, draft);
         draft.put("labels", stack.names().labels(network.get("labels")), "labels", network.range());
         ComposeService.inner(network, "ipam").ifPresent(ipam -> addresses(ipam, draft, stack.leftOut()));
     }
 
-    /** What the block has words of its own for does not stand among the options. */
+    /**
+     * Converts {@code driver_opts}. Options for which the block has a dedicated attribute are moved to that attribute.
+     */
     private static void options(Mapping network, BlockDraft draft) {
         network.get("driver_opts").ifPresent(value -> {
             SourceRange place = network.place("driver_opts");

@@ -15,11 +15,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/** The networks a service joins, in each of which it has its own short name; {@code default} where it names none. */
+/**
+ * Converts the networks of a service and adds its short name as an alias on each. A service that lists no networks
+ * joins {@code default}.
+ */
 final class NetworksConverter {
 
 
-    /** An engine starts no container that has an alias on one of these networks. */
+    /** The engine refuses to start a container that has an alias on one of these networks. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
 
     private NetworksConverter() {}
@@ -29,7 +32,7 @@ final class NetworksConverter {
         ComposeMerger.networks(written.service()).forEach((key, entry) -> {
             Optional<Mapping> declared = written.stack().declared("networks", key);
             if (declared.isEmpty() && !key.equals(ComposeMerger.DEFAULT_NETWORK)) {
-                written.wrong("networks", "There is no \"" + key + "\" among the networks of the file.", entry.place());
+                written.wrong("networks", "\"" + key + "\" is not defined in the top-level networks.", entry.place());
                 return;
             }
             Mapping network = declared.orElse(new Mapping(Map.of(), entry.place()));
@@ -58,7 +61,7 @@ final class NetworksConverter {
             if (!List.of("aliases", "driver_opts").contains(name)
                     && !name.startsWith("x-")
                     && !YamlNode.nothing(entry.value())) {
-                written.leftOut("networks." + key + "." + name, "A swarm chooses it for each task.", entry.place());
+                written.leftOut("networks." + key + "." + name, "The swarm assigns this setting for each task.", entry.place());
             }
         });
     }

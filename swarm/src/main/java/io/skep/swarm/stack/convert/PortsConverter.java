@@ -14,20 +14,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Published ports, in both spellings: {@code "8080-8081:80-81/tcp"} and {@code target: 80}. */
+/** Converts published ports in short syntax ({@code "8080-8081:80-81/tcp"}) or long syntax ({@code target: 80}). */
 public final class PortsConverter {
 
     private static final int MAX_PORTS = 100_000;
-    private static final String EVERY_ADDRESS = "A swarm publishes on every address of its nodes.";
+    private static final String EVERY_ADDRESS = "A swarm publishes ports on all addresses of its nodes.";
     private static final Map<String, String> WITHOUT = Map.of(
-            "app_protocol", "A swarm does not look into what goes through a port.",
+            "app_protocol", "A swarm does not use the application protocol of a port.",
             "host_ip", EVERY_ADDRESS,
-            "name", "A swarm has no names for ports.");
+            "name", "A swarm does not support port names.");
 
     /** One port; {@code published} is 0 if the swarm chooses it. */
     private record Port(int published, int target, String protocol, String mode, SourceRange place) {
 
-        /** A swarm publishes a port once per protocol. */
+        /** Returns the port's identity. A swarm publishes a port only once per protocol. */
         String key() {
             return (published == 0 ? ":" + target : published) + "/" + protocol;
         }
@@ -35,7 +35,10 @@ public final class PortsConverter {
 
     private PortsConverter() {}
 
-    /** Refuses a stack whose ranges expand to too many ports, before any of them is expanded. */
+    /**
+     * Returns whether the stack's port ranges stay within the limit, without expanding them. Reports an error if they
+     * do not.
+     */
     public static boolean isWithinLimit(Mapping model, Diagnostics problems) {
         long count = 0;
         Mapping services = model.mapping("services");

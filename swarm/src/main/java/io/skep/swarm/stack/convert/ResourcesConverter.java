@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** {@code deploy.resources}, and the older keys of a service that say the same: {@code cpus mem_limit mem_reservation pids_limit}. */
+/**
+ * Converts {@code deploy.resources} and its older service-level equivalents: {@code cpus}, {@code mem_limit}, {@code
+ * mem_reservation} and {@code pids_limit}.
+ */
 final class ResourcesConverter {
 
     private ResourcesConverter() {}
@@ -28,7 +31,7 @@ final class ResourcesConverter {
                 .get("devices")
                 .ifPresent(_ -> written.leftOut(
                         "deploy.resources.reservations.devices",
-                        "A swarm hands no devices over. Let the nodes name what they have as generic resources.",
+                        "A swarm does not pass devices to tasks. Advertise them on the nodes as generic resources.",
                         reservations.place("devices")));
     }
 

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code security_opt}, as far as a swarm's {@code privileges} go. What says the usual is left out. */
+/**
+ * Converts the {@code security_opt} entries that a service's {@code privileges} can express. Entries that select the
+ * default are omitted.
+ */
 final class SecurityConverter {
 
     private static final String KEY = "security_opt";
@@ -31,7 +34,7 @@ final class SecurityConverter {
             };
             if (!known) {
                 String text = YamlNode.text(item).orElse("");
-                written.leftOut(KEY, "A swarm's service has no such setting as \"" + text + "\".", place);
+                written.leftOut(KEY, "Swarm services do not support the option \"" + text + "\".", place);
             }
         }
     }
@@ -43,7 +46,10 @@ final class SecurityConverter {
         return true;
     }
 
-    /** There is the engine's own profile, or none. */
+    /**
+     * Converts an AppArmor option and returns whether it is supported. A swarm offers only the engine's default profile
+     * or none.
+     */
     private static boolean apparmor(ComposeService written, String value, SourceRange place) {
         if (value.equals("unconfined")) {
             put(written, "apparmor", Values.text("disabled"), place);
@@ -63,7 +69,10 @@ final class SecurityConverter {
         return true;
     }
 
-    /** Of SELinux's label a part is said, {@code type:svirt_apache_t}, or that there is to be none. */
+    /**
+     * Converts an SELinux label option, which either sets one field, such as {@code type:svirt_apache_t}, or disables
+     * labeling. Returns whether it is supported.
+     */
     private static boolean label(ComposeService written, SecurityOption part, SourceRange place) {
         if (part.name().equals("disable")) {
             put(written, "selinux", "disable", Values.bool(true), place);

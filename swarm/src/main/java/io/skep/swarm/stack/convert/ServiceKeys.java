@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The keys of a service that a swarm does not know, with what to say of each; the others are lowered. */
+/**
+ * Classifies the keys of a Compose service as converted or unsupported, with an explanation for each unsupported key.
+ */
 public final class ServiceKeys {
 
     private static final Set<String> OF_ONE_CONTAINER = Set.of(
@@ -41,11 +43,11 @@ public final class ServiceKeys {
             "userns_mode",
             "uts");
 
-    private static final String ONE_CONTAINER = "A swarm's service has no such setting.";
+    private static final String ONE_CONTAINER = "Swarm services do not support this setting.";
 
     private static final Map<String, String> WITHOUT = without();
 
-    /** Those that say something in a swarm, as a whole or in part. */
+    /** The keys that are converted, fully or in part. */
     static final Set<String> LOWERED = Set.of(
             "cap_add",
             "cap_drop",
@@ -94,7 +96,10 @@ public final class ServiceKeys {
             "volumes",
             "working_dir");
 
-    /** The keys that {@code docker stack deploy} accepts without effect, and what they set here. */
+    /**
+     * The keys that {@code docker stack deploy} accepts and ignores, each with the attribute or block that skep sets
+     * from it.
+     */
     private static final Map<String, String> IGNORED_BY_DOCKER = new TreeMap<>(Map.of(
             "oom_score_adj", "oom_score_adj", "security_opt", "privileges", "shm_size", "mount", "tmpfs", "mount"));
 
@@ -105,26 +110,26 @@ public final class ServiceKeys {
         for (String key : OF_ONE_CONTAINER) {
             without.put(key, ONE_CONTAINER);
         }
-        without.put("build", "A swarm builds no images. Build it before, push it, and name it under image.");
-        without.put("container_name", "A service has tasks, whose containers the swarm names.");
-        without.put("depends_on", "A swarm starts services in no order. Let the program wait for what it needs.");
-        without.put("develop", "It is for developing on one machine.");
-        without.put("devices", "A swarm hands no devices over. Mount them, or use generic resources.");
-        without.put("expose", "Services of one network reach every port of each other.");
-        without.put("external_links", "Put both services in one network.");
-        without.put("links", "Put both services in one network, where each has its name.");
-        without.put("network_mode", "Services join networks. Name them under networks.");
-        without.put("post_start", "A swarm has no hooks.");
-        without.put("pre_stop", "A swarm has no hooks.");
-        without.put("privileged", "A swarm runs nothing privileged. Add what it needs under cap_add.");
-        without.put("pull_policy", "A node pulls an image it does not have.");
-        without.put("pull_refresh_after", "A node pulls an image it does not have.");
-        without.put("restart", "Tasks are replaced as deploy.restart_policy says.");
-        without.put("volumes_from", "Name the same volumes under both services.");
+        without.put("build", "A swarm does not build images. Build and push the image first, then set \"image\".");
+        without.put("container_name", "The swarm names the containers of a service's tasks.");
+        without.put("depends_on", "A swarm does not start services in order. Make the application wait for its dependencies.");
+        without.put("develop", "This setting is only for local development.");
+        without.put("devices", "A swarm does not pass devices to tasks. Mount them, or use generic resources.");
+        without.put("expose", "Services on the same network can already reach all of each other's ports.");
+        without.put("external_links", "Attach both services to the same network.");
+        without.put("links", "Attach both services to the same network, where each is reachable by its name.");
+        without.put("network_mode", "Swarm services attach to networks. List them under \"networks\".");
+        without.put("post_start", "A swarm does not support lifecycle hooks.");
+        without.put("pre_stop", "A swarm does not support lifecycle hooks.");
+        without.put("privileged", "A swarm does not run privileged containers. Add the required capabilities to \"cap_add\".");
+        without.put("pull_policy", "A node pulls an image when it does not have it.");
+        without.put("pull_refresh_after", "A node pulls an image when it does not have it.");
+        without.put("restart", "A swarm restarts tasks according to deploy.restart_policy.");
+        without.put("volumes_from", "Mount the same volumes in both services.");
         return without;
     }
 
-    /** Every key that a service may have. */
+    /** Returns every key that a service may have. */
     public static Set<String> known() {
         TreeSet<String> known = new TreeSet<>(LOWERED);
         known.addAll(WITHOUT.keySet());
@@ -153,7 +158,7 @@ public final class ServiceKeys {
         });
     }
 
-    /** Tells of the keys of a service that a swarm does not carry out. */
+    /** Reports the keys of a service that a swarm does not support. */
     static void check(String name, Mapping service, UnsupportedKeys leftOut) {
         leftOut.tell("services." + name, service, WITHOUT);
     }

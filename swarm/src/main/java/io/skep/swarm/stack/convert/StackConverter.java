@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 
-/** From the model of a stack to the resources it asks for: networks its services join, secrets, configs and services. */
+/**
+ * Converts a stack's model to resources: the networks that its services use, its secrets and configs, and its services.
+ */
 public final class StackConverter {
 
     private final StackModel stack;
@@ -34,9 +36,9 @@ public final class StackConverter {
     }
 
     /**
-     * The resources.
+     * Returns the stack's resources.
      *
-     * @param wait how long a service may make no progress; empty for as long as any
+     * @param wait how long a rollout may make no progress; empty for the default of services
      */
     public List<Resource> resources(Optional<String> wait) {
         List<Resource> resources = new ArrayList<>();
@@ -51,7 +53,7 @@ public final class StackConverter {
         return resources;
     }
 
-    /** The networks that services join, with what the file says of them. */
+    /** Returns the networks that services attach to, each with its definition in the file. */
     private SequencedMap<String, Entry> usedNetworks() {
         TreeMap<String, Entry> used = new TreeMap<>();
         stack.model().mapping("services").entries().forEach((_, entry) -> {
@@ -114,7 +116,7 @@ public final class StackConverter {
         return resource(block, stack.names().address("service", name), draft.entries(), place);
     }
 
-    /** A block of the topology's language, carried out as if it stood there. */
+    /** Creates the resource for a block as if the block were written in the topology. */
     private Resource resource(BlockType block, Address address, Entries body, SourceRange place) {
         EvaluatedBlock as = new EvaluatedBlock(address, body, new TreeMap<>(), item.needs(), place, item.problems(), item.beside());
         return block.resources(as).getFirst();

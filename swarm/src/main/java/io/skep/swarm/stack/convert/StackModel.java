@@ -8,24 +8,24 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.Optional;
 
 /**
- * A stack as its files say it, with all that is needed to make resources of it.
+ * A loaded stack, with everything that is needed to convert it to resources.
  *
- * @param model the merged files, checked against the schema of Compose
- * @param variables those the files see
+ * @param model the merged files, validated against the Compose schema
+ * @param variables the variables that are visible to the files
  */
 public record StackModel(Mapping model, StackNames names, ComposeVariables variables, ComposeReader reading, UnsupportedKeys leftOut) {
 
-    /** What the file says of a network, volume, secret or config; empty where it does not name it. */
+    /** Returns the top-level definition of a network, volume, secret or config, or empty if the file has none. */
     Optional<Mapping> declared(String section, String key) {
         Mapping all = model.mapping(section);
         return all.entries().containsKey(key) ? Optional.of(all.mapping(key)) : Optional.empty();
     }
 
     /**
-     * The address of a network, secret or config that the file names.
+     * Returns the address of a network, secret or config that the file defines.
      *
-     * @param kind of the resource
-     * @param written what the file says of it
+     * @param kind the resource kind
+     * @param written the definition in the file
      */
     Address address(String kind, String key, Mapping written) {
         return StackNames.external(written)

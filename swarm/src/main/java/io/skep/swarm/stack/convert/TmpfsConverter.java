@@ -6,14 +6,20 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.compose.yaml.YamlNode;
 import java.util.Optional;
 
-/** {@code tmpfs}, and {@code shm_size}, for which a swarm has no setting but such a mount: folders in memory. */
+/**
+ * Converts {@code tmpfs} and {@code shm_size} to tmpfs mounts. A swarm has no other way to set the size of shared
+ * memory.
+ */
 final class TmpfsConverter {
 
     private static final String SHARED_MEMORY = "/dev/shm";
 
     private TmpfsConverter() {}
 
-    /** To be called after the other mounts, since one of them may be the shared memory. */
+    /**
+     * Adds the tmpfs mounts. Must be called after the other mounts are converted, because one of them may be {@code
+     * /dev/shm}.
+     */
     static void lower(ComposeService written) {
         written.service().get("tmpfs").ifPresent(value -> YamlNode.items(value).forEach(item -> one(written, item)));
         Optional<String> size = written.service().text("shm_size");
@@ -38,7 +44,7 @@ final class TmpfsConverter {
                 Value mode = FilesConverter.octal(YamlNode.text(option.substring(5), place));
                 mount.ifPresent(each -> put(each, "mode", mode, place));
             } else {
-                written.leftOut("tmpfs", "A stack knows size= and mode= of a tmpfs, not \"" + option + "\".", place);
+                written.leftOut("tmpfs", "A tmpfs mount in a stack supports only size= and mode=, not \"" + option + "\".", place);
             }
         }
     }

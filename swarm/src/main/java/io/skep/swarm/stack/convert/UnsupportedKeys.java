@@ -9,7 +9,7 @@ import io.skep.swarm.compose.yaml.YamlNode.Mapping;
 import java.util.List;
 import java.util.Map;
 
-/** Tells of every key of a Compose file that a swarm does not carry out: a warning, or an error where the stack is strict. */
+/** Reports the keys of a Compose file that a swarm does not support, as warnings or, for a strict stack, as errors. */
 public final class UnsupportedKeys {
 
     private final boolean strict;
@@ -25,15 +25,15 @@ public final class UnsupportedKeys {
     }
 
     /**
-     * Tells of a key.
+     * Reports one key.
      *
-     * @param path of the key in the file: {@code services.web.build}
-     * @param why as a sentence, with what to do instead
+     * @param path the key's path in the file, such as {@code services.web.build}
+     * @param why a sentence that gives the reason and what to do instead
      */
     void tell(String path, String why, SourceRange place) {
         problems.add(new Diagnostic(
                 strict ? Severity.ERROR : Severity.WARNING,
-                strict ? "Not in a swarm" : "Left out in a swarm",
+                strict ? "Not supported in a swarm" : "Ignored in a swarm",
                 "\"" + path + "\": " + why,
                 place,
                 List.of(),
@@ -41,10 +41,10 @@ public final class UnsupportedKeys {
     }
 
     /**
-     * Tells of the keys of a mapping that a swarm does not carry out.
+     * Reports the unsupported keys of a mapping.
      *
-     * @param path of the mapping in the file
-     * @param why by key, as sentences
+     * @param path the mapping's path in the file
+     * @param why the explanation for each unsupported key
      */
     void tell(String path, Mapping from, Map<String, String> why) {
         from.entries().forEach((key, entry) -> {
@@ -55,7 +55,7 @@ public final class UnsupportedKeys {
         });
     }
 
-    /** What says the usual is no loss. */
+    /** Returns whether ignoring the value changes anything. Null and false select the default. */
     private static boolean harms(YamlNode value) {
         return !YamlNode.nothing(value) && !YamlNode.text(value).filter("false"::equals).isPresent();
     }

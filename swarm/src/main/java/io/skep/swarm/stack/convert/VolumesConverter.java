@@ -12,12 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Mounts, in both spellings. A volume is made by the node that needs it, so its settings stand in the mount. */
+/**
+ * Converts mounts in short or long syntax. Each node creates a volume when it needs it, so the volume's settings are
+ * part of the mount.
+ */
 final class VolumesConverter {
 
-    private static final String RELABELLED = "A swarm gives files no label for SELinux. Do it on the nodes.";
-    private static final String CONSISTENCY = "A swarm keeps no such setting, which means nothing on Linux.";
-    private static final String IMAGES = "A swarm mounts no images. Build what is needed into the service's own.";
+    private static final String RELABELLED = "A swarm does not relabel files for SELinux. Label them on the nodes.";
+    private static final String CONSISTENCY = "A swarm does not keep this setting, which has no effect on Linux.";
+    private static final String IMAGES = "A swarm does not mount images. Build the files into the service's image.";
 
     private static final Set<String> PROPAGATIONS =
             Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
@@ -31,7 +34,7 @@ final class VolumesConverter {
     private static final Map<String, String> WITHOUT = Map.of("consistency", CONSISTENCY, "image", IMAGES);
     private static final Map<String, String> WITHOUT_IN_BIND = Map.of(
             "create_host_path",
-            "A swarm makes no folders on its nodes, and a task fails where one is missing. Make it before.",
+            "A swarm does not create host directories, and a task fails if one is missing. Create it on the nodes first.",
             "selinux",
             RELABELLED);
 
@@ -68,7 +71,7 @@ final class VolumesConverter {
             } else if (why != null) {
                 written.leftOut("volumes", "\"" + option + "\": " + why, place);
             } else if (!option.equals("ro") && !option.equals("rw")) {
-                written.wrong("volumes", "There is no option \"" + option + "\" of a mount.", place);
+                written.wrong("volumes", "Unknown mount option \"" + option + "\".", place);
             }
         }
     }
@@ -118,11 +121,11 @@ final class VolumesConverter {
             inner(mount, "bind", place)
                     .ifPresent(bind -> bind.put("non_recursive", Values.bool(true), "recursive", place));
         } else if (!recursive.equals("enabled")) {
-            written.leftOut("volumes.bind.recursive", "A swarm knows enabled and disabled only.", place);
+            written.leftOut("volumes.bind.recursive", "A swarm supports only \"enabled\" and \"disabled\".", place);
         }
     }
 
-    /** Begins a mount that a key of the service asks for. */
+    /** Starts a {@code mount} block for a key of the service. */
     static Optional<BlockDraft> mount(ComposeService written, String key, String type, String target, SourceRange place) {
         if (target.isEmpty()) {
             written.wrong(key, "A mount needs a target, the path in the container.", place);
@@ -147,7 +150,7 @@ final class VolumesConverter {
         }
         Optional<Mapping> declared = written.stack().declared("volumes", source);
         if (declared.isEmpty()) {
-            written.wrong("volumes", "The volume \"" + source + "\" is not among the volumes of the file.", place);
+            written.wrong("volumes", "The volume \"" + source + "\" is not defined in the top-level volumes.", place);
             return;
         }
         volume(written.stack(), mount, source, declared.get(), place);
@@ -158,12 +161,10 @@ final class VolumesConverter {
                 .leftOut()
                 .problems()
                 .add(Diagnostic.error(
-                                "Path of this machine",
-                                "\"" + written.path("volumes") + "\" mounts " + source
-                                        + ", a path beside the Compose file, which the nodes of a swarm do not have.",
+                                "Local path in a bind mount",
+                                "\"" + written.path("volumes") + "\" mounts " + source + ", a path relative to the Compose file. The nodes of a swarm do not have that path.",
                                 place)
-                        .withHint("Name a config or secret for a file, a volume for data, or an absolute path"
-                                + " that every node has."));
+                        .withHint("Use a config or secret for a file, a volume for data, or an absolute path" + " that exists on every node."));
     }
 
     private static void volume(StackModel stack, BlockDraft mount, String key, Mapping declared, SourceRange place) {

@@ -22,7 +22,7 @@ class ComposeYamlReaderTest {
     }
 
     @Test
-    void every_key_and_value_has_its_place() {
+    void records_the_location_of_every_key_and_value() {
         Mapping file = read("services:\n  web:\n    image: \"nginx\"\n    ports: [80]\n");
 
         Mapping web = file.mapping("services").mapping("web");
@@ -33,29 +33,29 @@ class ComposeYamlReaderTest {
     }
 
     @Test
-    void places_count_what_a_reader_sees() {
+    void counts_columns_in_code_points() {
         assertThat(read("\"ü😀\": x\n").get("ü😀").orElseThrow().range()).hasToString("a.yaml:1:7");
     }
 
     @ParameterizedTest
     @CsvSource({
         "yes, TEXT",
-        "true, TRUTH",
+        "true, BOOLEAN",
         "1, NUMBER",
         "0440, NUMBER",
         "22:22, TEXT",
-        "~, NOTHING",
+        "~, NULL",
         "1.5, NUMBER",
         "'\"1\"', TEXT"
     })
-    void scalars_are_those_of_yaml_1_2(String written, Kind kind) {
+    void resolves_scalars_as_yaml_1_2(String written, Kind kind) {
         assertThat(in(read("a: " + written), "a").value())
                 .isInstanceOfSatisfying(
                         Scalar.class, scalar -> assertThat(scalar.kind()).isEqualTo(kind));
     }
 
     @Test
-    void merge_keys_give_way_to_what_is_written_and_the_first_of_several_counts() {
+    void explicit_keys_override_merge_keys_and_the_first_merged_mapping_wins() {
         Mapping file = read("""
                 one: &one { a: 1, b: 1 }
                 two: &two { b: 2, c: 2 }
@@ -72,7 +72,7 @@ class ComposeYamlReaderTest {
     }
 
     @Test
-    void the_tags_of_compose_are_kept_and_others_refused() {
+    void keeps_compose_tags_and_rejects_other_tags() {
         Mapping file = read("a: !reset null\nb: !override [1]\nc: !mine x\n");
 
         assertThat(in(file, "a").value().merging()).isEqualTo(Merging.RESET);
@@ -92,7 +92,7 @@ class ComposeYamlReaderTest {
                 "a: *b | Unknown alias",
                 "a: 1\\n---\\nb: 2 | Several documents"
             })
-    void what_is_wrong_is_told(String text, String summary) {
+    void reports_invalid_documents(String text, String summary) {
         ComposeYamlReader.read(new SourceFile("a.yaml", text.replace("\\n", "\n")), problems);
 
         assertThat(problems.list())
@@ -102,7 +102,7 @@ class ComposeYamlReaderTest {
     }
 
     @Test
-    void aliases_cannot_grow_without_end() {
+    void limits_alias_expansion() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n");
         for (int level = 1; level < 9; level++) {
             bomb.append("a%d: &a%d [*a%d, *a%d, *a%d, *a%d, *a%d]%n"

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the options of a Compose file about security become. */
+/** Tests how the {@code security_opt} entries of a Compose file are converted. */
 class SecurityConverterTest {
 
     @ParameterizedTest
@@ -27,7 +27,7 @@ class SecurityConverterTest {
                 "seccomp=builtin | null",
                 "apparmor=docker-default | null"
             })
-    void an_option_becomes_a_privilege_where_it_is_not_the_usual(String option, String privileges) {
+    void converts_a_nondefault_option_to_a_privilege(String option, String privileges) {
         Stacked stacked = Stacked.service("security_opt: [\"" + option + "\"]");
 
         assertThat(stacked.web("privileges")).isEqualTo(privileges);
@@ -38,18 +38,17 @@ class SecurityConverterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"apparmor=own", "label=filetype:a", "systempaths=unconfined"})
-    void what_a_swarm_does_not_know_is_told(String option) {
+    void warns_about_an_unsupported_option(String option) {
         Stacked stacked = Stacked.service("security_opt: [\"" + option + "\"]");
 
         assertThat(stacked.web("privileges")).isEqualTo("null");
         assertThat(stacked.said())
                 .containsExactly(
-                        "compose.yaml:4:20: Left out in a swarm; \"services.web.security_opt\": A swarm's service has no such setting as \""
-                                + option + "\".");
+                        "compose.yaml:4:20: Ignored in a swarm; \"services.web.security_opt\": Swarm services do not support the option \"" + option + "\".");
     }
 
     @Test
-    void a_profile_for_seccomp_is_a_file_beside_the_compose_file() {
+    void reads_a_seccomp_profile_relative_to_the_compose_file() {
         Stacked stacked = new Stacked().put("compose", Values.text("deploy/a.yaml"));
         stacked.beside
                 .with("deploy/a.yaml", "services: { web: { image: nginx, security_opt: [\"seccomp:own.json\"] } }")
@@ -59,7 +58,7 @@ class SecurityConverterTest {
     }
 
     @Test
-    void a_credential_spec_may_be_a_config_of_the_file() {
+    void a_credential_spec_can_refer_to_a_config() {
         Stacked stacked = Stacked.of("""
                 services: { web: { image: iis, credential_spec: { config: gmsa } } }
                 configs: { gmsa: { content: own } }

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Nothing that the schema of Compose has is dropped in silence. */
+/** Checks that no key in the Compose schema is silently dropped. */
 class ServiceKeysTest {
 
-    /** Keys below others, each in angle brackets and in a file where it says something. */
+    /** Examples of nested keys. Each key under test is in angle brackets, in a context where it has an effect. */
     private static final String NESTED = """
             service.deploy | deploy: { <mode: global,> }
             service.deploy | deploy: { <endpoint_mode: dnsrr,> <replicas: 3,> <labels: { a: b },> }
@@ -72,7 +72,7 @@ class ServiceKeysTest {
 
     private static final Pattern KEY = Pattern.compile("<(\\w+):[^>]*>");
 
-    /** A key by its path, with two files between which it is the only difference. */
+    /** A nested key's path, with two files that differ only in that key. */
     record Nested(String path, String with, String without) {
         @Override
         public String toString() {
@@ -87,7 +87,7 @@ class ServiceKeysTest {
             String path = line.substring(0, bar).strip();
             Matcher key = KEY.matcher(line);
             while (key.find()) {
-                // Blanks, so that every other key keeps its place.
+                // Replace the key with spaces, so that all other keys keep their locations.
                 String without =
                         line.substring(0, key.start()) + " ".repeat(key.group().length()) + line.substring(key.end());
                 nested.add(new Nested(
@@ -113,14 +113,14 @@ class ServiceKeysTest {
 
     @ParameterizedTest
     @MethodSource("nested")
-    void a_key_below_another_is_lowered_or_told_as_left_out(Nested key) {
+    void every_nested_key_is_converted_or_reported(Nested key) {
         Stacked with = stacked(key.with());
         Stacked without = stacked(key.without());
         Map<String, Entries> specs = specs(with);
 
         assertThat(with.problems().hasErrors()).as(with.said().toString()).isFalse();
         assertThat(specs.equals(specs(without)) && with.said().equals(without.said()))
-                .as("whether it makes no difference")
+                .as("whether the key has no effect")
                 .isFalse();
     }
 
@@ -137,16 +137,16 @@ class ServiceKeysTest {
     }
 
     @Test
-    void every_key_of_a_service_that_the_schema_of_compose_has_is_lowered_or_told_as_left_out() throws IOException {
+    void every_service_key_in_the_schema_is_converted_or_reported() throws IOException {
         TreeSet<String> all = new TreeSet<>();
         schema().at("/definitions/service/properties").propertyNames().forEach(all::add);
-        all.remove("extends"); // carried out before anything is lowered
+        all.remove("extends"); // resolved before conversion
 
         assertThat(ServiceKeys.known()).containsExactlyElementsOf(all);
     }
 
     @Test
-    void every_key_below_another_is_tried() throws IOException {
+    void the_examples_cover_every_nested_key() throws IOException {
         JsonNode schema = schema();
         TreeSet<String> all = new TreeSet<>();
         for (String key : ServiceKeys.LOWERED) {
@@ -169,7 +169,7 @@ class ServiceKeysTest {
         }
     }
 
-    /** The paths of what is below a key and has nothing below itself; its own where there is nothing. */
+    /** Returns the paths of the leaf keys below a key, or the key's own path if it has no children. */
     private static Set<String> innermost(JsonNode schema, JsonNode key, String path) {
         TreeSet<String> paths = new TreeSet<>();
         for (JsonNode form : forms(schema, key)) {
@@ -180,7 +180,7 @@ class ServiceKeysTest {
         return paths.isEmpty() ? Set.of(path) : paths;
     }
 
-    /** All that a key may hold: what it refers to, one thing or the other, the items of a list, the values of a map. */
+    /** Returns every schema that applies to a key: references, alternatives, list items and map values. */
     private static List<JsonNode> forms(JsonNode schema, JsonNode key) {
         List<JsonNode> forms = new ArrayList<>(List.of(key));
         for (int at = 0; at < forms.size(); at++) {
