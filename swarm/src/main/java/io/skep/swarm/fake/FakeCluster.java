@@ -6,7 +6,10 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A fake swarm as a whole: its spec, root certificate, join tokens and unlock key. Guarded by the swarm. */
+/**
+ * Holds the cluster-wide state of a fake swarm: its spec, root CA certificate, join tokens and unlock key. Guarded by
+ * the lock of the {@link FakeSwarm}.
+ */
 final class FakeCluster {
 
     private static final String USUAL = """
@@ -15,14 +18,14 @@ final class FakeCluster {
             "CAConfig":{"NodeCertExpiry":7776000000000000},"TaskDefaults":{},"EncryptionConfig":{"AutoLockManagers":false}}""";
 
     private static final long HOUR = 3_600_000_000_000L;
-    /** How often the swarm is read until all nodes have a new root certificate. */
+    /** The number of times that the swarm must be inspected before a root CA rotation completes on all nodes. */
     private static final int READINGS = 2;
 
     private final String id;
     private final ObjectNode begun;
     private final Runnable keep;
 
-    /** What was begun by a request to init, or was kept. */
+    /** Creates a cluster from the body of an init request or from a previously saved document. */
     FakeCluster(String id, ObjectNode begun, Runnable keep) {
         this.id = id;
         this.begun = begun;
@@ -37,7 +40,7 @@ final class FakeCluster {
         }
     }
 
-    /** Over the usual spec, as the engine does once. */
+    /** Merges the overrides into the default spec, as the engine does once when it initializes a swarm. */
     private static void merge(ObjectNode into, JsonNode over) {
         over.properties().forEach(each -> {
             if (each.getValue() instanceof ObjectNode inner && into.get(each.getKey()) instanceof ObjectNode old) {
@@ -55,7 +58,7 @@ final class FakeCluster {
                 .asBoolean(false);
     }
 
-    /** Empty where managers are not locked. */
+    /** Returns the unlock key, or an empty string if autolock is off. */
     String unlockKey() {
         int count = made().path("Key").asInt(0);
         return count == 0 ? "" : "SWMKEY-1-" + id + "keynumber" + count;
@@ -115,7 +118,7 @@ final class FakeCluster {
         return made().has("Next");
     }
 
-    /** The nodes go on to the new root certificate, which they all need before the old one goes. */
+    /** Advances a root CA rotation. The old certificate is retired only after every node has received the new one. */
     void goOn(boolean everybodyThere) {
         if (rotating() && everybodyThere && count("Readings") >= READINGS) {
             made().put("Root", made().path("Next").asString(""));
@@ -127,9 +130,12 @@ final class FakeCluster {
         }
     }
 
-    /** No answer shows a certificate or key that was asked for, nor what the engine does not keep. */
+    /**
+     * Starts a root CA rotation if the spec requests one. Removes the fields that Docker never returns: the signing
+     * certificate, the signing key and the task defaults.
+     */
     private void certificates(ObjectNode spec, long rotated) {
-        // Engines take defaults of tasks and keep nothing of them.
+        // Docker Engine accepts task defaults but does not store them.
         spec.set("TaskDefaults", EngineJson.object());
         if (!(spec.path("CAConfig") instanceof ObjectNode config)) {
             return;

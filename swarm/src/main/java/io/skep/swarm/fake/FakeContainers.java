@@ -13,7 +13,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The containers and images of one fake engine: what is started runs, until a test has it otherwise. Safe for several threads. */
+/**
+ * Simulates the containers and images of one fake engine. A started container keeps running until a test changes that.
+ *
+ * <p>Thread-safe.
+ */
 public final class FakeContainers {
 
     private final TreeMap<String, ObjectNode> containers = new TreeMap<>();
@@ -22,51 +26,51 @@ public final class FakeContainers {
     private int count;
     private boolean crashing;
 
-    /** Whoever keeps the world is told of every change. */
+    /** Creates an empty set of containers that notifies the listener after every change, so that it can be saved. */
     FakeContainers(Consumer<FakeContainers> changed) {
         this.changed = changed;
     }
 
-    /** All of them, as the engine tells them when it is asked for one. */
+    /** Returns a copy of every container in the format of {@code docker inspect}. */
     public synchronized List<ObjectNode> all() {
         return containers.values().stream().map(ObjectNode::deepCopy).toList();
     }
 
-    /** The one of a name. */
+    /** Returns a copy of the container with the given name or ID, if there is one. */
     public synchronized Optional<ObjectNode> named(String name) {
         return find(name).map(ObjectNode::deepCopy);
     }
 
-    /** Somebody starts one with the docker client; the body is that of a request. */
+    /** Simulates {@code docker run} outside skep and returns the container ID. The body is that of a create request. */
     public synchronized String runByHand(String name, ObjectNode body) {
         String id = create(name, body);
         set(find(id).orElseThrow(), true);
         return id;
     }
 
-    /** Somebody changes one by hand. */
+    /** Simulates a change to a container outside skep. */
     public synchronized void byHand(String name, Consumer<ObjectNode> change) {
         change.accept(find(name).orElseThrow());
         changed.accept(this);
     }
 
-    /** Somebody removes one by hand. */
+    /** Simulates the removal of a container outside skep. */
     public synchronized void removeByHand(String name) {
         containers.remove(id(find(name).orElseThrow()));
         changed.accept(this);
     }
 
-    /** The engine has no such image, and no registry gives it one. */
+    /** Makes an image unavailable, both on the engine and in every registry. */
     public synchronized void lacks(String image) {
         lacking.add(image);
     }
 
-    /** From now on what is started ends at once, or does not any more. */
+    /** Sets whether containers that are started from now on exit immediately. */
     public synchronized void crash(boolean atOnce) {
         crashing = atOnce;
     }
 
-    /** A request that begins with {@code /containers} or {@code /images}. */
+    /** Handles a request whose path starts with {@code /containers} or {@code /images}. */
     synchronized FakeResponse answer(String method, String path, Map<String, String> query, JsonNode body) {
         String[] parts = path.substring(1).split("/", -1);
         if (parts[0].equals("images")) {
@@ -164,14 +168,14 @@ public final class FakeContainers {
         return listed;
     }
 
-    /** All of it in one line. */
+    /** Returns all containers as one JSON document for saving. */
     synchronized ArrayNode document() {
         ArrayNode document = EngineJson.array();
         containers.values().forEach(document::add);
         return document;
     }
 
-    /** Is again what it was when {@link #document} was taken. */
+    /** Restores the containers from a document that {@link #document} returned. */
     synchronized void restore(JsonNode document) {
         List<JsonNode> all = new ArrayList<>();
         document.forEach(all::add);

@@ -18,15 +18,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host with an engine in memory: it answers the Engine API over {@link #dial} as a real one would, remembers every
- * request, and may be silenced. Reading commands answer what {@link #answers} says, else that they failed.
+ * Simulates a host with a Docker Engine in memory. It serves the Engine API through {@link #dial} like a real engine,
+ * records every request, and can be made unreachable. A read-only command returns the result that was stubbed with
+ * {@link #answers}, and fails if there is none.
  */
 public final class FakeEngine implements Connection {
 
-    /** The head of a name server's reply with one answer, in hexadecimal. */
+    /** The header of a DNS response with one answer, in hexadecimal. */
     private static final String ONE_ADDRESS = " 12 67 81 80 00 01 00 01 00 00 00 00\n";
 
-    /** What an engine's log tells of a vote: its own position, then the candidate's. */
+    /** An engine log line about a Raft vote. It shows the engine's own log position, then the candidate's. */
     private static final String VOTE =
             "time=\"2026-01-01T00:00:00Z\" level=info msg=\"5c3a1f0b7e21d4c9 [logterm: 2, index: 40, vote: 0] rejected"
                     + " MsgVote from 1b9d04e2aa73c855 [logterm: 2, index: 38] at term 3\" module=raft\n";
@@ -49,12 +50,15 @@ public final class FakeEngine implements Connection {
     private volatile boolean keptCopy;
     private volatile ApiVersion version = ApiVersion.NEWEST;
 
-    /** A host of the one world that such engines share. */
+    /** Creates a host in the default simulation, which all engines created with this constructor share. */
     public FakeEngine(String name, String address) {
         this(name, address, SHARED);
     }
 
-    /** A host of a world of its own, in the swarm it was in when that world was kept. It does not remember requests. */
+    /**
+     * Creates a host in a separate simulation. The host is a member of the swarm that it was in when the simulation was
+     * saved. It does not record requests.
+     */
     public FakeEngine(String name, String address, FakeSwarms swarms) {
         this.name = name;
         this.address = address;
@@ -71,54 +75,60 @@ public final class FakeEngine implements Connection {
         return address;
     }
 
-    /** From now on the host does not answer, and its swarm sees it down. */
+    /** Makes the host unreachable. Its swarm reports the node as down. */
     public void silence() {
         silent = true;
         member().stirred();
     }
 
-    /** The host answers again. */
+    /** Makes the host reachable again. */
     public void wake() {
         silent = false;
         member().stirred();
     }
 
-    /** The engine stops and starts again; a manager of an autolocked swarm is locked then. */
+    /** Restarts the engine. A manager of an autolocked swarm is locked afterward. */
     public void restart() {
         member().startAgain();
     }
 
-    /** How far the clock of its host is ahead; behind where that is negative. */
+    /** Returns how far the host's clock is ahead. A negative duration means that it is behind. */
     public Duration skew() {
         return skew;
     }
 
-    /** From now on the clock of its host is so far ahead. */
+    /** Sets how far the host's clock is ahead. */
     public void skew(Duration now) {
         skew = now;
     }
 
-    /** Whether it is silent now. */
+    /** Returns whether the host is currently unreachable. */
     public boolean silenced() {
         return silent;
     }
 
-    /** Whether its manager listens at an address with its port: at its own, or at the one it advertises. */
+    /**
+     * Returns whether the manager listens on the given {@code address:port}, which may be its own or its advertised
+     * address.
+     */
     boolean listensAt(String to) {
         return to.equals(address + ":2377") || to.equals(member().advertised() + ":2377");
     }
 
-    /** The registries it reaches. */
+    /** Returns the registries that this engine can reach. */
     public FakeRegistry registry() {
         return registry;
     }
 
-    /** Its containers and images. */
+    /** Returns the engine's containers and images. */
     public FakeContainers containers() {
         return routes.containers();
     }
 
-    /** It runs with the key-value store of before swarm mode; empty for none. */
+    /**
+     * Sets the {@code --cluster-store} option, the key-value store that predates swarm mode. An empty string means
+     * none.
+     */
     public void clusterStore(String store) {
         clusterStore = store;
     }
@@ -127,7 +137,7 @@ public final class FakeEngine implements Connection {
         return clusterStore;
     }
 
-    /** A command in any of its containers ends so, and prints this. */
+    /** Stubs the exit code and output of a command that is executed in any container of this engine. */
     public void containersAnswer(List<String> words, int exit, String out, String err) {
         execs.answers(words, exit, out, err);
     }
@@ -140,33 +150,36 @@ public final class FakeEngine implements Connection {
         return silent;
     }
 
-    /** What the engine knows of its place in a swarm. */
+    /** Returns the engine's own view of its swarm membership. */
     public FakeMember member() {
         return routes.member();
     }
 
-    /** The swarm it is in; null for none. */
+    /** Returns the swarm that the engine is in, or null if it is in none. */
     public @Nullable FakeSwarm swarm() {
         return member().swarm();
     }
 
-    /** From now on it is an engine that speaks no newer version of the API. */
+    /** Sets the newest API version that the engine supports. */
     public void speaks(String newest) {
         version = ApiVersion.parse(newest);
     }
 
-    /** A reading command ends with this output. */
+    /** Stubs the result of a read-only command. */
     public void answers(Command command, CommandResult output) {
         answers.put(command.line(), output);
     }
 
-    /** A command succeeds from now on, and has this happen the first time. */
+    /** Stubs a command to succeed, and runs the side effect the first time that the command is executed. */
     public void answers(Command command, Runnable happening) {
         answers(command, new CommandResult(0, "", ""));
         happenings.put(command.line(), happening);
     }
 
-    /** Commands this room sends to a host beside requests; empty for any other. */
+    /**
+     * Returns the simulated result of a shell command that the swarm module runs on hosts, or empty for any other
+     * command.
+     */
     public Optional<CommandResult> answer(Command command) {
         String line = command.line();
         if (line.startsWith("timeout 3 nsenter --net=/proc/")) {
@@ -205,12 +218,12 @@ public final class FakeEngine implements Connection {
         return line.startsWith("iptables -w 10 -t nat ") || line.startsWith("ip6tables -w 10 -t nat ");
     }
 
-    /** Every request: method, path with query, and body in one line. */
+    /** Returns every recorded request as one line: the method, the path with its query, and the body. */
     public List<String> requests() {
         return List.copyOf(requests);
     }
 
-    /** Requests that change something, without their version and body. */
+    /** Returns the method and path of every request that changes something, without the API version, query and body. */
     public List<String> writes() {
         return requests().stream()
                 .filter(request -> !request.startsWith("GET "))
@@ -219,7 +232,7 @@ public final class FakeEngine implements Connection {
                 .toList();
     }
 
-    /** Every command line that was run on the host. */
+    /** Returns every command line that was run on the host. */
     public List<String> commands() {
         return List.copyOf(commands);
     }
@@ -241,7 +254,7 @@ public final class FakeEngine implements Connection {
     @Override
     public CommandResult look(Command command) throws RemoteException {
         if (command.changes()) {
-            throw new IllegalArgumentException(command + " is not a reading command");
+            throw new IllegalArgumentException(command + " is not a read-only command");
         }
         return run(command);
     }
@@ -270,11 +283,11 @@ public final class FakeEngine implements Connection {
 
     @Override
     public void upload(byte[] content, String path, String mode) {
-        throw new UnsupportedOperationException("the swarm writes no files");
+        throw new UnsupportedOperationException("the fake engine does not support uploads");
     }
 
     @Override
     public void upload(Path file, String path) {
-        throw new UnsupportedOperationException("the swarm writes no files");
+        throw new UnsupportedOperationException("the fake engine does not support uploads");
     }
 }

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
-/** The commands that are run in containers of one fake engine; by the words it is told what they print. Safe for any thread. */
+/**
+ * Simulates {@code docker exec} in the containers of one fake engine. Results are stubbed by command line.
+ *
+ * <p>Thread-safe.
+ */
 final class FakeExecs {
 
     private final Map<String, List<String>> begun = new ConcurrentHashMap<>();
@@ -16,12 +20,16 @@ final class FakeExecs {
 
     private record Prepared(int exit, String out, String err) {}
 
-    /** Whoever runs these words gets this. */
+    /** Stubs the exit code and output of a command. */
     void answers(List<String> words, int exit, String out, String err) {
         prepared.put(String.join(" ", words), new Prepared(exit, out, err));
     }
 
-    /** {@code parts} is the path in parts: {@code containers ID exec}, {@code exec ID start}, {@code exec ID json}. */
+    /**
+     * Handles an exec request.
+     *
+     * @param parts the path segments: {@code containers ID exec}, {@code exec ID start} or {@code exec ID json}
+     */
     FakeResponse answer(String[] parts, JsonNode body) {
         if (parts.length == 3 && parts[0].equals("containers") && parts[2].equals("exec")) {
             List<String> words = new ArrayList<>();
@@ -42,7 +50,7 @@ final class FakeExecs {
                 : FakeResponse.ok(EngineJson.object().put("Running", false).put("ExitCode", ending.exit()));
     }
 
-    /** Cut where no line ends, as real engines do. */
+    /** Encodes the output as stream frames. Standard output is split in the middle of a line, as real engines do. */
     private static String frames(Prepared ending) {
         String out = FakeLogs.bytes(ending.out());
         int middle = out.length() / 2;

@@ -5,12 +5,12 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Which services of a fake swarm use its secrets and configs. */
+/** Finds the services of a fake swarm that use a secret or config. */
 final class FakeFiles {
 
     private FakeFiles() {}
 
-    /** The name of a service that uses an object of the kind {@code secrets} or {@code configs}. */
+    /** Returns the name of a service that uses the object, if any. The kind is {@code secrets} or {@code configs}. */
     static Optional<String> user(List<ObjectNode> services, String kind, String id) {
         String list = kind.equals("secrets") ? "Secrets" : "Configs";
         String key = kind.equals("secrets") ? "SecretID" : "ConfigID";

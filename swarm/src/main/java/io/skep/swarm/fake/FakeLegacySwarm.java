@@ -8,12 +8,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the manager of a legacy swarm says on a fake host, where its container runs: it finds the engines that its discovery lists. */
+/**
+ * Simulates a Classic Swarm manager whose container runs on a fake host. The manager reports the engines that its
+ * discovery URL lists.
+ */
 final class FakeLegacySwarm {
 
     private FakeLegacySwarm() {}
 
-    /** The answer to curl. */
+    /** Returns the result of a {@code curl} command that requests {@code /info} from the manager. */
     static CommandResult info(List<ObjectNode> containers, String line) {
         Optional<ObjectNode> manager = containers.stream()
                 .filter(each -> each.path("State").path("Running").asBoolean(false))

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The networks that a fake engine keeps for itself: those that hold settings only. Guarded by the swarm it is in. */
+/** Simulates the config-only networks that are local to one fake engine. Guarded by the lock of the engine's swarm. */
 final class FakeLocalNetworks {
 
     private static final String ROOT = "/networks/";
@@ -19,7 +19,7 @@ final class FakeLocalNetworks {
         this.changed = changed;
     }
 
-    /** What it answers to a request about networks; empty where that is the swarm's affair. */
+    /** Handles a network request. Returns empty if the swarm must handle the request instead. */
     synchronized Optional<FakeResponse> answer(String method, String path, Map<String, String> query, JsonNode body) {
         if (method.equals("POST")) {
             return body.path("ConfigOnly").asBoolean(false) ? Optional.of(create(body)) : Optional.empty();
@@ -57,7 +57,7 @@ final class FakeLocalNetworks {
         return new FakeResponse(201, EngineJson.write(EngineJson.object().put("Id", "local-" + name)));
     }
 
-    /** All of them, to be kept. */
+    /** Returns all networks as one JSON document for saving. */
     synchronized ObjectNode document() {
         ObjectNode document = EngineJson.object();
         byName.forEach(document::set);

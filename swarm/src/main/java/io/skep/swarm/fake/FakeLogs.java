@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** What the tasks of a fake swarm printed, and how engines send it. Guarded by the swarm. */
+/**
+ * Stores the log output of a fake swarm's tasks and streams it in the format of the Engine API. Guarded by the lock of
+ * the {@link FakeSwarm}.
+ */
 final class FakeLogs {
 
     private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00.000000001Z");
@@ -16,19 +19,21 @@ final class FakeLogs {
     private final List<Printed> printed = new ArrayList<>();
     private int cutAfter = -1;
 
-    /** A message: a line with its line feed, or a part of a long one. */
+    /** A log message: either a line including its line feed, or part of a long line. */
     private record Printed(String task, int channel, Instant at, String text) {}
 
     FakeLogs(FakeStore store) {
         this.store = store;
     }
 
-    /** A task prints, a second after what was printed before. */
+    /** Appends a message to a task's log, with a timestamp one second after that of the previous message. */
     void prints(String task, int channel, String text) {
         printed.add(new Printed(task, channel, FIRST.plusSeconds(printed.size()), text));
     }
 
-    /** The connection of the next reader breaks in the middle of the message after so many. */
+    /**
+     * Makes the next reader's connection break partway through a message, after the given number of complete messages.
+     */
     void breakAfter(int messages) {
         cutAfter = messages;
     }
@@ -81,7 +86,7 @@ final class FakeLogs {
                         .toList();
     }
 
-    /** A frame, a byte a letter. */
+    /** Returns a stream frame. The payload and the result hold one byte per character. */
     static String frame(int channel, String bytes) {
         int size = bytes.length();
         StringBuilder frame = new StringBuilder().append((char) channel).append("\0\0\0");
@@ -91,7 +96,7 @@ final class FakeLogs {
         return frame + bytes;
     }
 
-    /** Text as its bytes in UTF-8, a byte a letter. */
+    /** Returns the UTF-8 encoding of the text as a string with one byte per character. */
     static String bytes(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An engine's own view of its place in a swarm; tests may set it to any state. Guarded by the swarm it is in. */
+/**
+ * Holds a fake engine's own view of its swarm membership. Tests can put it into any state. Guarded by the lock of the
+ * engine's swarm.
+ */
 public final class FakeMember {
 
     private static final Pattern DETOUR = Pattern.compile("-d (\\S+) --dport (\\d+) .*--to-destination (\\S+)");
@@ -28,13 +31,13 @@ public final class FakeMember {
     private final Runnable changed;
     private final FakeLocalNetworks networks;
 
-    /** Whoever keeps the world is told of every change. */
+    /** Creates an inactive member that notifies the listener after every change, so that it can be saved. */
     FakeMember(Consumer<FakeMember> changed) {
         this.changed = () -> changed.accept(this);
         this.networks = new FakeLocalNetworks(this.changed);
     }
 
-    /** Its engine's own networks, which outlive its membership. */
+    /** Returns the engine's local networks, which remain after it leaves the swarm. */
     FakeLocalNetworks networks() {
         return networks;
     }
@@ -56,7 +59,7 @@ public final class FakeMember {
         return swarm;
     }
 
-    /** The managers it last heard of. */
+    /** Returns the last known addresses of the managers. */
     List<String> managers() {
         return managers;
     }
@@ -68,7 +71,7 @@ public final class FakeMember {
         }
     }
 
-    /** It is in a swarm; null where that swarm is nowhere to be seen. */
+    /** Sets the node's state, ID and swarm. The swarm is null if it is not part of the simulation. */
     public void become(String newState, String newNodeId, @Nullable FakeSwarm newSwarm) {
         stirred();
         state = newState;
@@ -78,18 +81,18 @@ public final class FakeMember {
         changed.run();
     }
 
-    /** It tells the others this address. */
+    /** Sets the address that the node advertises to other nodes. */
     void advertises(String address) {
         advertised = address;
         changed.run();
     }
 
-    /** Where the others reach it; empty where it is in no swarm. */
+    /** Returns the advertised address, or an empty string if the engine is not in a swarm. */
     String advertised() {
         return advertised;
     }
 
-    /** A command about its host's table of translated addresses: {@code iptables -w 10 -t nat -I OUTPUT ...}. */
+    /** Simulates a command on the host's NAT table, such as {@code iptables -w 10 -t nat -I OUTPUT ...}. */
     CommandResult tables(String line) {
         String[] words = line.split(" ", 7);
         String rule = words.length > 6 ? words[6] : "";
@@ -114,7 +117,7 @@ public final class FakeMember {
         return new CommandResult(0, "", "");
     }
 
-    /** Where a call to an address arrives. */
+    /** Returns the endpoint that a connection to the given endpoint reaches after the NAT rules are applied. */
     String led(String to) {
         return rules.stream()
                 .map(DETOUR::matcher)
@@ -124,7 +127,10 @@ public final class FakeMember {
                 .orElse(to);
     }
 
-    /** Its engine starts again: a manager of an autolocked swarm needs the key it had when it stopped. */
+    /**
+     * Simulates an engine restart. A manager of an autolocked swarm then needs the unlock key that was valid when it
+     * stopped.
+     */
     void startAgain() {
         FakeSwarm known = swarm;
         if (known != null && state.equals("active") && known.manages(nodeId)) {
@@ -138,7 +144,7 @@ public final class FakeMember {
         }
     }
 
-    /** Whether its key opens it. */
+    /** Unlocks the node if the key is correct, and returns whether it was. */
     public boolean unlock(String given) {
         if (!given.equals(key)) {
             return false;
@@ -147,12 +153,14 @@ public final class FakeMember {
         return true;
     }
 
-    /** Whether it knows which node it is: an engine in trouble does not. */
+    /**
+     * Returns whether the engine knows its node ID. An engine in the state {@code locked} or {@code error} does not.
+     */
     boolean knowsItself() {
         return !state.equals("locked") && !state.equals("error");
     }
 
-    /** Its swarm had better look at it again. */
+    /** Tells the swarm to reevaluate the status of this node. */
     void stirred() {
         FakeSwarm known = swarm;
         if (known != null) {
@@ -190,7 +198,7 @@ public final class FakeMember {
                 : List.of(document.path("managers").asString("").split(" ", -1));
     }
 
-    /** It is in trouble, in the engine's words. */
+    /** Sets the node's state and the error message that the engine reports. */
     public void inTrouble(String newState, String words) {
         state = newState;
         trouble = words;
@@ -198,7 +206,10 @@ public final class FakeMember {
         changed.run();
     }
 
-    /** Whether it goes on taking itself for a manager after its demotion, as a real one does for some seconds. */
+    /**
+     * Sets whether the node still reports itself as a manager after its demotion, as a real engine does for a few
+     * seconds.
+     */
     public void unaware(boolean still) {
         unaware = still;
     }

@@ -11,8 +11,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Who of a fake swarm's members is heard of, which of them manage it and who leads: what the managers agree on. A leader
- * stays one until it is not heard of any more. Looks only at members that something happened to. Guarded by the swarm.
+ * Simulates the Raft state of a fake swarm: which nodes are reachable, which are managers, and which is the leader. A
+ * leader stays in office until it becomes unreachable. Only nodes that are marked dirty are reevaluated. Guarded by the
+ * lock of the {@link FakeSwarm}.
  */
 final class FakeRaft {
 
@@ -34,7 +35,7 @@ final class FakeRaft {
                 && !node.path("Expelled").asBoolean(false);
     }
 
-    /** One manager goes on alone: the others' entries stay as they are, and none of them is in the raft any more. */
+    /** Makes the given manager the only Raft member. The other managers remain in the node list. */
     void goOnWith(String nodeId) {
         for (ObjectNode node : store.list("nodes")) {
             String other = FakeStore.idOf(node);
@@ -47,7 +48,7 @@ final class FakeRaft {
         observe();
     }
 
-    /** Whether an engine's calls to the raft address of each manager that is heard of arrive at that manager. */
+    /** Returns whether the caller can connect to every reachable manager at the address that Raft stores for it. */
     boolean leadsTo(FakeEngine caller) {
         return managers.stream().filter(this::heard).allMatch(manager -> {
             String told = store.find("nodes", manager)
@@ -58,7 +59,7 @@ final class FakeRaft {
         });
     }
 
-    /** Where the managers listen. */
+    /** Returns the Raft addresses of the managers. */
     List<String> addresses() {
         return managers.stream()
                 .flatMap(manager -> store.find("nodes", manager).stream())
@@ -66,19 +67,19 @@ final class FakeRaft {
                 .toList();
     }
 
-    /** Something happened to a member. */
+    /** Marks a node for reevaluation by the next call of {@link #observe}. */
     void stir(String nodeId) {
         stirred.add(nodeId);
     }
 
-    /** Whether somebody came or went since this was last asked. */
+    /** Returns whether any node was reevaluated since the last call, and clears that flag. */
     boolean restless() {
         boolean now = restless;
         restless = false;
         return now;
     }
 
-    /** Sees every member something happened to as it is now. */
+    /** Updates the status of every dirty node, and elects a leader if necessary. */
     void observe() {
         if (stirred.isEmpty()) {
             return;
@@ -102,7 +103,9 @@ final class FakeRaft {
         managers.forEach(this::show);
     }
 
-    /** A node is heard from where its engine is, whatever its raft log says. */
+    /**
+     * Updates a node's status. The status shows the engine's actual address, regardless of the address in the Raft log.
+     */
     private void tell(ObjectNode status, String nodeId) {
         FakeEngine engine = engines.get(nodeId);
         boolean heard = heard(nodeId);
@@ -112,12 +115,12 @@ final class FakeRaft {
         }
     }
 
-    /** The id of the node that leads; empty where none does. */
+    /** Returns the node ID of the leader, or an empty string if there is none. */
     String leader() {
         return leader;
     }
 
-    /** Whether a majority of the managers is heard of. */
+    /** Returns whether a quorum of the managers is reachable. */
     boolean hasLeader() {
         int heard = 0;
         for (String manager : managers) {
@@ -126,7 +129,7 @@ final class FakeRaft {
         return heard > managers.size() / 2;
     }
 
-    /** Whether all of the managers have left. */
+    /** Returns whether all managers have left the swarm. */
     boolean over() {
         return managers.stream().noneMatch(nodeId -> {
             FakeEngine engine = engines.get(nodeId);
@@ -134,7 +137,7 @@ final class FakeRaft {
         });
     }
 
-    /** Whether a majority of the managers would be heard of without one. */
+    /** Returns whether the swarm would keep its quorum without the given node. */
     boolean spares(String nodeId) {
         long others = managers.stream()
                 .filter(each -> !each.equals(nodeId))
@@ -143,7 +146,7 @@ final class FakeRaft {
         return !managers.contains(nodeId) || others > managers.size() / 2;
     }
 
-    /** Another manager that is heard of leads, where there is one. */
+    /** Makes another reachable manager the leader, if there is one. */
     void changeLeader() {
         observe();
         Optional.ofNullable(managers.higher(leader))
@@ -157,7 +160,7 @@ final class FakeRaft {
 
     private void show(String nodeId) {
         ObjectNode node = store.find("nodes", nodeId).orElseThrow();
-        // The raft log keeps the address with which it became a manager (moby/moby#48066).
+        // The Raft log keeps the address that the node had when it became a manager (moby/moby#48066).
         String kept = node.path("ManagerStatus").path("Addr").asString(address(nodeId, node) + ":2377");
         ObjectNode status = EngineJson.object()
                 .put("Reachability", heard(nodeId) ? "reachable" : "unreachable")

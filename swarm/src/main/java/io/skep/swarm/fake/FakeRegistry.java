@@ -9,13 +9,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The registries of a fake engine: they have every image and tell nothing of it, but for what they are given to tell. */
+/**
+ * Simulates the registries that a fake engine can reach. By default every image exists and has no digest or platforms.
+ */
 public final class FakeRegistry {
 
     private final Map<String, FakeResponse> answers = new ConcurrentHashMap<>();
     private final List<String> told = Collections.synchronizedList(new ArrayList<>());
 
-    /** From now on a name stands for this image, which is made for these platforms: {@code linux/amd64}. */
+    /** Stubs the digest of an image and the platforms that it supports, such as {@code linux/amd64}. */
     public void offers(String image, String digest, String... platforms) {
         ObjectNode answer = EngineJson.object();
         answer.set("Descriptor", EngineJson.object().put("digest", digest));
@@ -27,12 +29,15 @@ public final class FakeRegistry {
         answers.put(image, FakeResponse.ok(answer));
     }
 
-    /** From now on an image is not given out. */
+    /** Denies access to an image from now on. */
     public void refuses(String image, String why) {
         answers.put(image, FakeResponse.refused(403, why));
     }
 
-    /** What requests said in {@code X-Registry-Auth}, each after its path: {@code /services/create eyJ...}. */
+    /**
+     * Returns the path and {@code X-Registry-Auth} header of each request that had one: {@code /services/create
+     * eyJ...}.
+     */
     public List<String> told() {
         return List.copyOf(told);
     }

@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the fake engine answers.
+ * An HTTP response of the fake engine.
  *
- * @param body as text, since what it shows goes on changing
- * @param charset which makes bytes of it
- * @param cut whether the connection is lost before its end
+ * @param body the body as text, because the objects that it was rendered from keep changing
+ * @param charset the encoding of the body
+ * @param cut whether the connection is lost before the response ends
  */
 record FakeResponse(int status, String body, Charset charset, boolean cut) {
 

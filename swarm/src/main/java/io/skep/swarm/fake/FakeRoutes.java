@@ -12,10 +12,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What one fake engine does with a request: what is its own it answers, what is the swarm's it hands on as a manager. */
+/**
+ * Routes the API requests of one fake engine. It handles engine-level requests itself, and forwards swarm-level
+ * requests to the swarm if the engine is a manager.
+ */
 final class FakeRoutes {
 
-    /** By how much a swarm dates its certificates back (SwarmKit's ca/certificates.go). */
+    /** How far a swarm backdates its certificates (see SwarmKit's ca/certificates.go). */
     private static final Duration BACKDATED = Duration.ofHours(1);
 
     private static final String NO_MANAGER =
@@ -106,7 +109,7 @@ final class FakeRoutes {
         FakeSwarm known = member.swarm();
         if (body.path("ForceNewCluster").asBoolean(false) && known != null) {
             if (!known.manages(member.nodeId()) || !member.state().equals("active")) {
-                throw new IllegalStateException("an engine that is no manager answers nobody after this request");
+                throw new IllegalStateException("forcing a new cluster on a node that is not an active manager makes its engine unresponsive");
             }
             known.goOnWith(member.nodeId());
             member.advertises(body.path("AdvertiseAddr").asString(engine.address()));
@@ -179,7 +182,7 @@ final class FakeRoutes {
             return local.get();
         }
         if (path.startsWith("/networks") && (known == null || !known.manages(member.nodeId()))) {
-            // A worker keeps a network only while it has a task in it.
+            // A worker has a swarm network only while it runs a task on that network.
             return FakeResponse.notFound("network");
         }
         if (known == null || !known.manages(member.nodeId()) || !member.knowsItself()) {

@@ -7,8 +7,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a swarm makes of the spec of a service: its managers know fewer settings of a mount than engines do, forget the others and refuse
- * some. Pure. Source: moby 29.7, daemon/cluster/convert/container.go, and swarmkit's manager/controlapi/service.go.
+ * Validates and normalizes a service spec as a swarm does. Managers support fewer mount options than engines: they drop
+ * most of the others and reject some. The methods have no side effects.
+ *
+ * <p>Sources: daemon/cluster/convert/container.go in moby 29.7, and manager/controlapi/service.go in SwarmKit.
  */
 final class FakeServices {
 
@@ -19,7 +21,7 @@ final class FakeServices {
 
     private FakeServices() {}
 
-    /** Why a spec is refused; empty where it is not, or there is none. */
+    /** Returns the error response for an invalid spec, or empty if the spec is valid or missing. */
     static Optional<FakeResponse> refused(JsonNode spec) {
         JsonNode container = spec.at(CONTAINER);
         for (JsonNode mount : container.path("Mounts")) {
@@ -46,7 +48,7 @@ final class FakeServices {
         return false;
     }
 
-    /** A spec as the swarm tells it afterwards. */
+    /** Returns the spec as the swarm stores and reports it. */
     static JsonNode kept(JsonNode spec) {
         JsonNode kept = spec.deepCopy();
         for (JsonNode each : kept.at(CONTAINER).path("Mounts")) {
@@ -58,7 +60,10 @@ final class FakeServices {
         return kept;
     }
 
-    /** Nothing is kept but these two; one that is said brings the other along. */
+    /**
+     * Keeps only the bind options {@code Propagation} and {@code NonRecursive}. If {@code NonRecursive} is set, the
+     * propagation defaults to {@code rprivate}.
+     */
     private static void bind(ObjectNode mount) {
         JsonNode said = mount.path("BindOptions");
         String propagation = said.path("Propagation").asString("");

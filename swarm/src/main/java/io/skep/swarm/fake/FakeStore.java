@@ -12,18 +12,24 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The objects of a fake swarm by kind and id, each with a version that grows. Guarded by the swarm. */
+/**
+ * Stores the objects of a fake swarm by kind and ID. Each object has a version that increases with every change.
+ * Guarded by the lock of the {@link FakeSwarm}.
+ */
 final class FakeStore {
 
     private final TreeMap<String, Map<String, ObjectNode>> objects = new TreeMap<>();
-    /** An index, as a real swarm's store has one by role: each of thousands of nodes that join asks for the managers. */
+    /**
+     * An index of the managers, like the role index of a real swarm's store. Each of thousands of joining nodes lists
+     * them.
+     */
     private final TreeMap<String, ObjectNode> managers = new TreeMap<>();
 
     private final SimulationStore keeper;
     private final String prefix;
     private int count;
 
-    /** The objects that were kept under a prefix. */
+    /** Creates a store with the objects that were saved under the given key prefix. */
     FakeStore(SortedMap<String, String> kept, SimulationStore keeper, String prefix) {
         this.keeper = keeper;
         this.prefix = prefix + "/";
@@ -38,7 +44,7 @@ final class FakeStore {
         });
     }
 
-    /** Grows with every change. */
+    /** Returns a counter that increases with every change. */
     int count() {
         return count;
     }
@@ -59,14 +65,14 @@ final class FakeStore {
         return new ArrayList<>(of(kind).values());
     }
 
-    /** The objects of a kind among which are all that fit the filters of a request, in the order of {@link #list}. */
+    /** Returns a superset of the objects of a kind that match a request's filters, in the order of {@link #list}. */
     List<ObjectNode> candidates(String kind, JsonNode filters) {
         boolean forManagers =
                 kind.equals("nodes") && filters.path("role").equals(EngineJson.array().add("manager"));
         return forManagers ? new ArrayList<>(managers.values()) : list(kind);
     }
 
-    /** By id, else by name. */
+    /** Finds an object by ID, or else by name. */
     Optional<ObjectNode> find(String kind, String id) {
         ObjectNode known = of(kind).get(id);
         if (known != null || kind.equals("nodes")) {
@@ -118,7 +124,7 @@ final class FakeStore {
     private void touch(String kind, ObjectNode object) {
         index(kind, object);
         object.set("Version", EngineJson.object().put("Index", ++count));
-        // Tasks are made again from their services.
+        // Tasks are not saved, because they are recreated from their services.
         if (!kind.equals("tasks")) {
             keeper.keep(prefix + kind + "/" + idOf(object), () -> EngineJson.write(object));
         }

@@ -12,7 +12,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** One HTTP exchange in memory: what was written is a request, what is read is its answer. Used by one thread at a time. */
+/**
+ * Simulates one HTTP exchange in memory. The caller writes a request and then reads the response.
+ *
+ * <p>Not thread-safe.
+ */
 final class FakeStream implements RemoteStream {
 
     private static final byte[] LINE_END = "\r\n".getBytes(StandardCharsets.UTF_8);
@@ -72,7 +76,7 @@ final class FakeStream implements RemoteStream {
         return ready;
     }
 
-    // In chunks, as engines answer what is longer than a few lines.
+    // Uses chunked encoding, as engines do for any response longer than a few lines.
     private byte[] text(FakeResponse answer) {
         byte[] body = answer.body().getBytes(answer.charset());
         ByteArrayOutputStream text = new ByteArrayOutputStream(body.length + 128);

@@ -12,8 +12,10 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A swarm in memory, shared by the engines in it. Answers only while a majority of its managers is awake, numbers every
- * change, and refuses an update of an old version. Safe for use by several threads at once.
+ * Simulates a swarm in memory, shared by its member engines. It serves requests only while a quorum of its managers is
+ * reachable, versions every change, and rejects updates that are based on an outdated version.
+ *
+ * <p>Thread-safe.
  */
 public final class FakeSwarm {
 
@@ -29,7 +31,7 @@ public final class FakeSwarm {
     private int unknownReadings;
     private int reconciled = -1;
 
-    /** A swarm begun by a request to init, with the objects it has. */
+    /** Creates a swarm from the body of an init request and a store with its objects. */
     FakeSwarm(String id, ObjectNode init, FakeStore store, Runnable keep) {
         this.id = id;
         this.cluster = new FakeCluster(id, init, keep);
@@ -42,84 +44,86 @@ public final class FakeSwarm {
         this.raft = new FakeRaft(store, engines);
     }
 
-    /** Its name among the swarms of its world. */
+    /** Returns the cluster ID, which is unique within the simulation. */
     public String id() {
         return id;
     }
 
-    /** A member is heard of, or is not any more. */
+    /** Marks a node for reevaluation because it may have become reachable or unreachable. */
     synchronized void stir(String nodeId) {
         raft.stir(nodeId);
     }
 
-    /** An engine that is in it is there again, as the world is read back. */
+    /** Connects a member's engine to the swarm, for example when a saved simulation is restored. */
     synchronized void returns(FakeEngine engine, String nodeId) {
         engines.put(nodeId, engine);
         raft.stir(nodeId);
     }
 
-    /** The managers choose another leader among them, and for a moment know the state of no node. */
+    /** Elects another leader. The next node listing shows the state of every node as unknown. */
     public synchronized void changeLeader() {
         raft.changeLeader();
         unknownReadings = 1;
     }
 
-    /** Whether a majority of its managers is heard of, or all of them have left and it is over. */
+    /** Returns whether the swarm has a quorum, or has been dissolved because all managers have left. */
     public synchronized boolean holds() {
         raft.observe();
         return raft.hasLeader() || raft.over();
     }
 
-    /** Whether all of its managers have left. */
+    /** Returns whether all managers have left the swarm. */
     public synchronized boolean over() {
         raft.observe();
         return raft.over();
     }
 
-    /** A number that grows with every change of any object. */
+    /** Returns a counter that increases with every change to any object. */
     public synchronized int changes() {
         return store.count();
     }
 
-    /** Whether a majority of its managers would be heard of without a node. */
+    /** Returns whether the swarm would keep its quorum without the given node. */
     public synchronized boolean spares(String nodeId) {
         raft.observe();
         return raft.spares(nodeId);
     }
 
-    /** Somebody makes an object by hand; its identifier. */
+    /** Simulates the creation of an object outside skep, and returns its ID. */
     public synchronized String makeByHand(String kind, ObjectNode body) {
         return EngineJson.parse(created(kind, body).body()).path("ID").asString("");
     }
 
-    /** One of its managers goes on alone, as after a request to init that forces a new cluster. */
+    /** Makes the given node the only manager, like {@code docker swarm init --force-new-cluster}. */
     synchronized void goOnWith(String nodeId) {
         raft.goOnWith(nodeId);
     }
 
-    /** An engine starts from another one's raft log, as the node that was. */
+    /** Simulates an engine that starts from another node's Raft log and takes over that node's identity. */
     public synchronized void takesPlace(FakeEngine engine, String nodeId) {
         engine.member().become("active", nodeId, this);
         returns(engine, nodeId);
     }
 
-    /** Whether its managers have a leader to answer for them. */
+    /** Returns whether the swarm has a leader and can serve requests. */
     synchronized boolean hasLeader() {
         raft.observe();
         return raft.hasLeader();
     }
 
-    /** The token of a role; its secret part is what no record may hold. */
+    /**
+     * Returns the join token for a role. The secret part of the token must never appear in anything that skep stores.
+     */
     public synchronized String token(String role) {
         return cluster.token(role);
     }
 
-    /** Its spec as it is now. */
+    /** Returns the current swarm spec. */
     public synchronized JsonNode spec() {
         return cluster.description(false).path("Spec");
     }
 
-    /** The key that managers which start again need now; empty where they need none. */
+    /** Returns the key that a restarted manager currently needs, or an empty string if autolock is off. */
     public synchronized String unlockKey() {
         return cluster.unlockKey();
     }
@@ -128,59 +132,68 @@ public final class FakeSwarm {
         return token.equals(token("manager")) ? "manager" : "worker";
     }
 
-    /** Images that are on no node. */
+    /** Makes an image unavailable on every node. */
     public synchronized void lacks(String image) {
         tasks.lacks(image);
         reconciled = -1;
     }
 
-    /** From now on tasks are placed on one node where it may have them. */
+    /** Makes the scheduler place tasks on the given node whenever that node is eligible. */
     public synchronized void favours(String nodeId) {
         tasks.favours(nodeId);
     }
 
-    /** Images that are on every node again. */
+    /** Makes an image available on every node again. */
     public synchronized void has(String image) {
         tasks.has(image);
         reconciled = -1;
     }
 
-    /** The next readings of the node list show every node as unknown, as after a change of leader. */
+    /** Makes the given number of node listings show every node as unknown, as after a leader election. */
     public synchronized void forgetStates(int readings) {
         unknownReadings = readings;
     }
 
-    /** A task prints a line with its line feed, or a part of a long one, to output 1 or 2. */
+    /**
+     * Appends to a task's log. The text is a line including its line feed, or part of a long line. The channel is 1 for
+     * standard output or 2 for standard error.
+     */
     public synchronized void prints(String taskId, int channel, String text) {
         logs.prints(taskId, channel, text);
     }
 
-    /** The connection of whoever reads logs next breaks in the middle of the message after so many. */
+    /**
+     * Makes the next log reader's connection break partway through a message, after the given number of complete
+     * messages.
+     */
     public synchronized void breakLogsAfter(int messages) {
         logs.breakAfter(messages);
     }
 
-    /** Somebody changes an object by hand, between two requests. */
+    /** Simulates a change to an object outside skep, between two requests. */
     public synchronized void byHand(String kind, String objectId, Consumer<ObjectNode> change) {
         store.update(kind, objectId, change);
         raft.stir(objectId);
     }
 
-    /** Somebody removes an object by hand. */
+    /** Simulates the removal of an object outside skep. */
     public synchronized void removeByHand(String kind, String objectId) {
         store.remove(kind, objectId);
         engines.remove(objectId);
         raft.stir(objectId);
     }
 
-    /** The objects of a kind, {@code nodes services networks tasks secrets configs}, but for the engine's own network. */
+    /**
+     * Returns the objects of a kind: {@code nodes}, {@code services}, {@code networks}, {@code tasks}, {@code secrets}
+     * or {@code configs}. The network that the engine creates by itself is omitted.
+     */
     public synchronized List<ObjectNode> objects(String kind) {
         return store.list(kind).stream()
                 .filter(object -> !kind.equals("networks") || !FakeNetworks.enginesOwn(object))
                 .toList();
     }
 
-    /** The swarm begins: it has the network of the routing mesh. */
+    /** Creates the ingress network that every new swarm has, and returns this swarm. */
     synchronized FakeSwarm withIngress() {
         networks.create(
                 "networks" + id,
@@ -188,7 +201,7 @@ public final class FakeSwarm {
         return this;
     }
 
-    /** The network that carries the routing mesh; empty where somebody removed it. */
+    /** Returns the ingress network, or empty if it was removed. */
     public synchronized Optional<ObjectNode> ingress() {
         return store.list("networks").stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
@@ -199,19 +212,21 @@ public final class FakeSwarm {
         return store.find("nodes", nodeId).filter(FakeRaft::manager).isPresent();
     }
 
-    /** Where the managers are that a member hears of. */
+    /** Returns the manager addresses that a node learns from the swarm, or none if the node is not a member. */
     synchronized List<String> managerAddresses(String nodeId) {
         raft.observe();
         return store.find("nodes", nodeId).isEmpty() ? List.of() : raft.addresses();
     }
 
-    /** Whether an engine that joins would reach all managers where it is told they are. */
+    /**
+     * Returns whether a joining engine could connect to every reachable manager at the address that Raft stores for it.
+     */
     synchronized boolean leadsTo(FakeEngine engine) {
         raft.observe();
         return raft.leadsTo(engine);
     }
 
-    /** How far the clock that dates its certificates is ahead. */
+    /** Returns how far the clock of the leader, which dates the certificates, is ahead. */
     synchronized Duration leaderSkew() {
         FakeEngine leader = engines.get(raft.leader());
         return leader == null ? Duration.ZERO : leader.skew();
@@ -229,7 +244,7 @@ public final class FakeSwarm {
         return nodeId;
     }
 
-    /** What a manager tells of it; the nodes go on meanwhile. */
+    /** Returns the swarm as a manager describes it. Each call advances a pending root CA rotation. */
     synchronized ObjectNode description(boolean tokens) {
         if (cluster.rotating()) {
             raft.observe();
@@ -356,7 +371,7 @@ public final class FakeSwarm {
         return hazy;
     }
 
-    /** From now on, tasks of this image print a line and exit with code 1. */
+    /** Makes new tasks of this image print a line and exit with code 1. */
     public synchronized void crashes(String image, String lastWords) {
         tasks.crashes(image, lastWords);
     }

@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The swarms of one world: engines of different worlds never meet. Tells a keeper of every object that changes, and
- * begins again from what was kept. Safe for several threads.
+ * Holds the swarms of one simulation. Engines in different simulations cannot reach each other. Every changed object is
+ * saved to a {@link SimulationStore}, and a simulation can be restored from the saved entries.
+ *
+ * <p>Thread-safe.
  */
 public final class FakeSwarms {
 
@@ -26,12 +28,12 @@ public final class FakeSwarms {
     private final Map<String, FakeSwarm> byId = new ConcurrentHashMap<>();
     private int count;
 
-    /** A world without swarms, which nobody keeps. */
+    /** Creates an empty simulation that is not saved. */
     public FakeSwarms() {
         this(new TreeMap<>(), SimulationStore.NONE);
     }
 
-    /** The swarms that were kept; their engines are to be made again, each under the name it had. */
+    /** Restores the saved swarms. The caller must recreate their engines, each with its previous name. */
     public FakeSwarms(SortedMap<String, String> kept, SimulationStore keeper) {
         this.keeper = keeper;
         this.kept = kept;
@@ -66,28 +68,28 @@ public final class FakeSwarms {
                 .orElse(null);
     }
 
-    /** Every swarm there ever was, in the same order in every process; it goes on growing. */
+    /** Returns a live view of every swarm that was ever created. The order is the same in every process. */
     public Map<String, FakeSwarm> all() {
         return Collections.unmodifiableMap(byId);
     }
 
-    /** An engine's place in a swarm changed. */
+    /** Saves an engine's swarm membership after a change. */
     void keep(FakeEngine engine, FakeMember member) {
         keeper.keep(MEMBER + engine.address(), () -> EngineJson.write(member.document()));
     }
 
-    /** An engine's containers changed. */
+    /** Saves an engine's containers after a change. */
     void keep(FakeEngine engine, FakeContainers containers) {
         keeper.keep(CONTAINERS + engine.address(), () -> EngineJson.write(containers.document()));
     }
 
-    /** The host of an engine is gone for good. */
+    /** Deletes the saved data of an engine whose host was destroyed. */
     public void forget(FakeEngine engine) {
         keeper.drop(CONTAINERS + engine.address());
         keeper.drop(MEMBER + engine.address());
     }
 
-    /** The place an engine had when the world was kept, and its containers. */
+    /** Restores an engine's saved swarm membership and containers. */
     void restore(FakeEngine engine, FakeMember member) {
         Optional.ofNullable(kept.get(CONTAINERS + engine.address()))
                 .map(EngineJson::parse)

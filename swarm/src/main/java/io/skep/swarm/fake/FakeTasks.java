@@ -11,10 +11,13 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Brings the tasks of a fake swarm to what its services ask for, a step at each call. Guarded by the swarm. */
+/**
+ * Reconciles the tasks of a fake swarm with its services, one round per call. Guarded by the lock of the {@link
+ * FakeSwarm}.
+ */
 final class FakeTasks {
 
-    /** The process that every task of the fake is. */
+    /** The process ID that every fake task reports. */
     private static final long PROCESS = 4711;
 
     /** Docker's default for how many tasks a slot keeps, the current one included. */
@@ -64,11 +67,11 @@ final class FakeTasks {
                 case "node" -> wanted.contains(object.path("NodeID").asString(""));
                 case "service" -> wanted.contains(object.path("ServiceID").asString(""));
                 case "role" -> wanted.contains(object.path("Spec").path("Role").asString(""));
-                // A manager finds networks by their whole names, whatever the reference says.
+                // A manager matches networks by their full names, regardless of what the API reference says.
                 case "name" -> wanted.contains(object.path("Name").asString(""));
                 case "label" -> wanted.stream().allMatch(label -> labelled(object.path("Labels"), label));
                 case "_up-to-date" -> current(object);
-                default -> throw new IllegalArgumentException("the fake engine knows no filter " + filter.getKey());
+                default -> throw new IllegalArgumentException("the fake engine does not support the filter " + filter.getKey());
             };
         });
     }
@@ -154,7 +157,10 @@ final class FakeTasks {
         }
     }
 
-    /** Without this, a service whose tasks keep failing makes every request slower than the one before. */
+    /**
+     * Removes a slot's oldest tasks. Otherwise a service whose tasks keep failing would make every request slower than
+     * the last.
+     */
     private void pruneHistory(ObjectNode service, int slot, String node) {
         List<ObjectNode> ended = mine(service).stream()
                 .filter(task -> task.path("DesiredState").asString("").equals("shutdown"))
@@ -204,7 +210,7 @@ final class FakeTasks {
                 .isPresent();
     }
 
-    /** A node that is paused keeps those it has. */
+    /** Returns whether a node keeps its running tasks. A paused node does, although it accepts no new ones. */
     private boolean keepsTasks(JsonNode nodeId) {
         return takesTasks(nodeId)
                 || store.find("nodes", nodeId.asString(""))

@@ -9,7 +9,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The cluster volumes of a fake swarm, whose plugin does everything at once. Guarded by the swarm. */
+/**
+ * Simulates the cluster volumes of a fake swarm, with a CSI plugin that completes every operation immediately. Guarded
+ * by the lock of the {@link FakeSwarm}.
+ */
 final class FakeVolumes {
 
     private static final String KIND = "volumes";
@@ -62,7 +65,7 @@ final class FakeVolumes {
         return FakeResponse.done();
     }
 
-    /** As the Engine API shows it. */
+    /** Returns a volume in the format of the Engine API. */
     private ObjectNode shown(ObjectNode volume) {
         ObjectNode shown = EngineJson.object().put("Name", volume.path("Name").asString(""));
         shown.set("Driver", volume.path("Driver"));
@@ -79,7 +82,9 @@ final class FakeVolumes {
         return shown;
     }
 
-    /** The nodes that have it: those with a task that mounts it, until it is drained. */
+    /**
+     * Returns the nodes on which a volume is published: those with a task that mounts it, unless the volume is drained.
+     */
     private Set<String> nodes(JsonNode volume) {
         Set<String> nodes = new TreeSet<>();
         if (volume.path("Spec").path("Availability").asString("").equals("drain")) {

@@ -1,4 +1,4 @@
-/** An engine, its swarm and a world held in memory, for tests of this room and of those who use it. */
+/** In-memory fakes of Docker Engine and a swarm, for tests of this module and of the modules that depend on it. */
 @NullMarked
 package io.skep.swarm.fake;
 

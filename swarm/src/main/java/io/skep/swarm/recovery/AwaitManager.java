@@ -9,9 +9,9 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.node.membership.UnlockNode;
 
 /**
- * Waits until a manager whose engine was stopped is one of them again, unlocked where it needs that.
+ * Waits until a manager whose engine was stopped is an active manager again, and unlocks it if necessary.
  *
- * @param address of the node
+ * @param address the address of the node
  */
 public record AwaitManager(Address address) implements Step {
 
@@ -22,7 +22,7 @@ public record AwaitManager(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Wait until " + ObjectNames.shown(address) + " is one of the managers again";
+        return "Wait for manager " + ObjectNames.shown(address) + " to return to the swarm";
     }
 
     @Override

@@ -18,8 +18,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A backup as it is kept: sealed as states are. After the header the first record is what it says of itself; the others are the archive in
- * pieces, in order. Opened, its archive is the very one that was packed, and holds all that an engine starts from.
+ * A swarm backup file, encrypted in the same way as a state. The header is followed by one record with the metadata and
+ * then by the archive in ordered chunks. A backup that was read successfully contains exactly the archive that was
+ * written, with all the files that an engine needs to start from it.
  */
 public final class BackupFile {
 
@@ -35,23 +36,31 @@ public final class BackupFile {
     private final BackupMetadata facts;
     private final byte[] archive;
 
-    /** What it says of itself, and a compressed tar of the engine's directory {@code swarm}, which nobody changes any more. */
+    /**
+     * Creates a backup from its metadata and a compressed tar archive of the engine's {@code swarm} directory. The
+     * caller must not modify the array afterward.
+     */
     public BackupFile(BackupMetadata facts, byte[] archive) {
         this.facts = facts;
         this.archive = archive;
     }
 
-    /** What it says of itself. */
+    /** Returns the metadata of the backup. */
     public BackupMetadata facts() {
         return facts;
     }
 
-    /** The compressed tar. */
+    /** Returns the compressed tar archive. */
     public byte[] archive() {
         return archive;
     }
 
-    /** Fails with {@link UserError} where the archive is cut short, is none, or lacks what an engine needs to start from it. */
+    /**
+     * Validates the archive.
+     *
+     * @param name the name of the backup in error messages
+     * @throws UserError if the archive is truncated, is not an archive, or is missing a file that an engine needs
+     */
     public void check(String name) {
         List<String> members;
         try {
@@ -62,22 +71,26 @@ public final class BackupFile {
         }
         for (String each : MEMBERS) {
             if (!members.contains(each)) {
-                throw new UserError(name + " is no whole backup: " + each + " is missing in it.");
+                throw new UserError(name + " is not a complete backup: " + each + " is missing.");
             }
         }
         if (members.stream().noneMatch(each -> each.startsWith("swarm/raft/wal") && each.endsWith(".wal"))) {
-            throw new UserError(name + " is no whole backup: there is no raft log in it.");
+            throw new UserError(name + " is not a complete backup: it contains no Raft log.");
         }
     }
 
-    /** Fails with {@link UserError} where a file is there already: a backup never takes the place of another. */
+    /**
+     * Checks that the file does not exist, so that a backup never overwrites another.
+     *
+     * @throws UserError if the file exists
+     */
     public static void refuseExisting(Path file) {
         if (Files.exists(file)) {
-            throw new UserError(file + " is there already. Give another name with -out, or move it away.");
+            throw new UserError(file + " already exists. Choose another name with -out, or move the existing file.");
         }
     }
 
-    /** Writes it into a file that is not there yet; readable by its owner only. There must be a key. */
+    /** Writes the backup to a new file that only its owner can read. The encryption must have a key. */
     public void write(Path file, StateEncryption sealing) {
         refuseExisting(file);
         EncryptionEnvelope envelope = sealing.envelope(new EncryptionContext(KIND, facts.lineage(), 0));
@@ -102,21 +115,25 @@ public final class BackupFile {
             Files.createDirectories(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot make the folder of " + file, failed);
+            throw new UncheckedIOException("cannot create the parent directory of " + file, failed);
         }
     }
 
-    /** Reads and checks one; what is wrong with it is a {@link UserError} that names the file. */
+    /**
+     * Reads and validates a backup.
+     *
+     * @throws UserError if the file is unreadable or invalid; the message names the file
+     */
     public static BackupFile read(Path file, StateEncryption sealing) {
         String name = String.valueOf(file.getFileName());
         List<String> lines = lines(file);
         if (lines.size() < 2 || !StateEncryption.isSealed(lines.getFirst())) {
-            throw new UserError(name + " is no backup of a swarm, or it is cut short.");
+            throw new UserError(name + " is not a swarm backup, or it is truncated.");
         }
         EncryptionEnvelope envelope = sealing.envelope(lines.getFirst(), name);
         if (!envelope.place().kind().equals(KIND)) {
             throw new UserError(
-                    name + " is no backup of a swarm but a " + envelope.place().kind() + ".");
+                    name + " is not a swarm backup. It is a " + envelope.place().kind() + " file.");
         }
         BackupMetadata facts = BackupMetadata.read(envelope.open(1, lines.get(1), name));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
@@ -125,8 +142,7 @@ public final class BackupFile {
         }
         BackupFile backup = new BackupFile(facts, archive.toByteArray());
         if (!Sha256.hex(backup.archive).equals(facts.sha256())) {
-            throw new UserError(name + " is damaged: it is cut short, " + backup.archive.length + " of " + facts.bytes()
-                    + " bytes are there. Take another one.");
+            throw new UserError(name + " is truncated: it contains " + backup.archive.length + " of " + facts.bytes() + " bytes. Use another backup.");
         }
         backup.check(name);
         return backup;
@@ -134,7 +150,7 @@ public final class BackupFile {
 
     private static List<String> lines(Path file) {
         try {
-            // Every byte is a letter there, so that a file of any content is read and told to be no backup.
+            // ISO 8859-1 decodes every byte, so any file can be read and then rejected as not being a backup.
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
             throw new UserError(
@@ -142,7 +158,7 @@ public final class BackupFile {
         }
     }
 
-    /** Two are equal when what they say of themselves and their archives are. */
+    /** Returns whether the other object is a backup with the same metadata and archive. */
     @Override
     public boolean equals(Object other) {
         return other instanceof BackupFile file && facts.equals(file.facts) && Arrays.equals(archive, file.archive);

@@ -11,11 +11,11 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
- * Copies a manager's raft log, certificates and keys on its own host, before anything is done to them.
+ * Copies a manager's Raft log, certificates and keys on its own host, before a recovery modifies them.
  *
- * @param address of the swarm
- * @param host of the manager
- * @param stamp the moment of the operation, in the copy's name
+ * @param address the address of the swarm
+ * @param host the manager's host
+ * @param stamp the timestamp of the operation, which becomes part of the copy's name
  */
 public record CopyRaft(Address address, Address host, String stamp) implements Step {
 
@@ -26,7 +26,7 @@ public record CopyRaft(Address address, Address host, String stamp) implements S
 
     @Override
     public String title() {
-        return "Keep a copy of the raft log on " + ObjectNames.shown(host);
+        return "Save a copy of the Raft log on " + ObjectNames.shown(host);
     }
 
     @Override
@@ -36,11 +36,10 @@ public record CopyRaft(Address address, Address host, String stamp) implements S
         CommandResult output = connection.runDetached(world.stepId(), RaftCommands.keep(root, stamp), world::say);
         if (!output.ok()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": the raft log could not be copied to " + RaftCommands.kept(root, stamp)
-                            + "; nothing was changed. It said: " + CommandError.by(output),
+                    ObjectNames.shown(host) + ": failed to copy the Raft log to " + RaftCommands.kept(root, stamp) + ", so nothing was changed. Command output: " + CommandError.by(output),
                     false);
         }
-        world.say("Kept as " + RaftCommands.kept(root, stamp));
+        world.say("Saved the copy as " + RaftCommands.kept(root, stamp));
         return Entries.NONE;
     }
 }

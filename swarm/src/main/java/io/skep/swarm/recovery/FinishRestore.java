@@ -10,12 +10,12 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
- * Removes the mark by which a restoration that is broken off goes on: what is typed after the last step is a restoration of its own, which
- * is refused while the swarm is there.
+ * Removes the marker file that allows an interrupted restore to resume. After this last step, running the command again
+ * counts as a new restore, which is refused while the swarm is running.
  *
- * @param address of the swarm
- * @param host on which the swarm goes on
- * @param sha256 checksum of the archive it came out of
+ * @param address the address of the swarm
+ * @param host the host on which the swarm was restored
+ * @param sha256 the checksum of the restored archive
  */
 public record FinishRestore(Address address, Address host, String sha256) implements Step {
 
@@ -26,7 +26,7 @@ public record FinishRestore(Address address, Address host, String sha256) implem
 
     @Override
     public String title() {
-        return "Remove the mark of the restoration from " + ObjectNames.shown(host);
+        return "Remove the restore marker from " + ObjectNames.shown(host);
     }
 
     @Override
@@ -35,7 +35,7 @@ public record FinishRestore(Address address, Address host, String sha256) implem
         CommandResult output = world.connect(host).run(RaftCommands.unmark(root, sha256));
         if (!output.ok()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": the mark in " + root + "/swarm cannot be removed: " + CommandError.by(output),
+                    ObjectNames.shown(host) + ": failed to remove the restore marker in " + root + "/swarm: " + CommandError.by(output),
                     false);
         }
         return Entries.NONE;

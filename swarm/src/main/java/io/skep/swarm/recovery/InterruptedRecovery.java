@@ -11,18 +11,21 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A recovery that was broken off once one manager was the only one: entries of managers are left that are in no raft. A worker that is just
- * being promoted looks the same, so a copy of the raft log on that host must tell that a recovery began at all; and who goes on asks first.
+ * A recovery that was interrupted after it forced a new single-manager cluster. The node list then still contains
+ * managers that are not Raft members.
  *
- * @param host of the only manager
- * @param left the entries: host name and id of each
+ * <p>A worker that is being promoted looks the same. A recovery is therefore detected only if the host also has a saved
+ * copy of the Raft log, and the caller must ask for confirmation before resuming it.
+ *
+ * @param host the host of the only manager
+ * @param left the hostname and ID of each leftover manager
  */
 public record InterruptedRecovery(Address host, List<String> left) {
     public InterruptedRecovery {
         left = List.copyOf(left);
     }
 
-    /** What is left of one; empty where there is no sign of any. */
+    /** Returns the interrupted recovery on the given manager, or empty if there is no sign of one. */
     public static Optional<InterruptedRecovery> on(ReadContext window, Managers.Found.Reached reached)
             throws RemoteException, InterruptedException {
         List<ObjectNode> managers = reached.engine().list(ApiPath.to("/nodes")).stream()

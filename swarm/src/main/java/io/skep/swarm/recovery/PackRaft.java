@@ -15,14 +15,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Packs a manager's raft log, certificates and keys into an archive on its host, while its engine is stopped for that. Refused
- * where the others would be no majority meanwhile. What it runs on the host goes on by itself, so that the engine starts again
- * whatever becomes of skep.
+ * Stops a manager's engine and archives its Raft log, certificates and keys on its host. By default the step fails if
+ * the other managers would not have a quorum in the meantime. The script runs detached, so the engine restarts even if
+ * skep exits.
  *
- * @param address of the node
- * @param node its id in the swarm
- * @param stamp the moment of the operation: each is an act of its own
- * @param majority {@link #KEPT}, or {@link #GIVEN_UP} where the swarm may be without one meanwhile
+ * @param address the address of the node
+ * @param node the node's ID in the swarm
+ * @param stamp the timestamp of the operation, which makes the steps of different operations distinct
+ * @param majority {@link #KEPT}, or {@link #GIVEN_UP} if the swarm may lose its quorum temporarily
  */
 public record PackRaft(Address address, String node, String stamp, String majority) implements Step {
 
@@ -36,7 +36,7 @@ public record PackRaft(Address address, String node, String stamp, String majori
 
     @Override
     public String title() {
-        return "Stop the engine of " + ObjectNames.shown(address) + ", pack its raft log and start it again";
+        return "Stop the engine on " + ObjectNames.shown(address) + ", archive its Raft log and restart it";
     }
 
     @Override
@@ -48,8 +48,7 @@ public record PackRaft(Address address, String node, String stamp, String majori
         CommandResult output = world.connect(target()).runDetached(world.stepId(), RaftCommands.pack(root), world::say);
         if (!output.ok()) {
             throw new RemoteException(
-                    ObjectNames.shown(address) + ": its raft log was not packed, or its engine did not start again. It said: "
-                            + CommandError.by(output),
+                    ObjectNames.shown(address) + ": failed to archive the Raft log or to restart the engine. Command output: " + CommandError.by(output),
                     false);
         }
         return Entries.NONE;
@@ -68,8 +67,7 @@ public record PackRaft(Address address, String node, String stamp, String majori
         }
         if (others <= managers / 2) {
             throw new RemoteException(
-                    "Refused to stop the engine of " + ObjectNames.shown(address) + ": of " + managers + " managers only "
-                            + others + " others answer, which is no majority",
+                    "Cannot stop the engine on " + ObjectNames.shown(address) + " because the swarm would lose its quorum: only " + others + " of " + managers + " managers would remain reachable",
                     false);
         }
     }

@@ -7,18 +7,18 @@ import io.skep.plans.remote.Command;
 import java.time.Duration;
 
 /**
- * The commands about the directory in which an engine keeps its part of the swarm: raft log, certificates, keys. {@code root}
- * is the engine's data root. Each is safe to run twice, and leaves the engine running whatever else it could not do.
+ * Builds the shell commands that operate on an engine's {@code swarm} directory, which holds the Raft log, certificates
+ * and keys. Every command is safe to run twice, and leaves the engine running even if it fails.
  */
 final class RaftCommands {
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    // Of a vote, etcd's raft tells the voter's position first and then the candidate's.
+    // When etcd's Raft logs a vote, it prints the voter's log position first and then the candidate's.
     private static final String POSITION =
             "logterm: [0-9]+, index: [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote";
 
-    // Engines mend what is torn at the log's end: it is no entry yet.
+    // Copying a live log is safe: a torn write at its end is not an entry yet, and the engine repairs it.
     private static final String KEEP = """
             [ -e "$2" ] && exit 0
             rm -rf "$2.part" && cp -a "$1/swarm" "$2.part" && mv "$2.part" "$2"
@@ -59,59 +59,67 @@ final class RaftCommands {
 
     private RaftCommands() {}
 
-    /** Where an archive is made on the host, until it has been fetched. */
+    /** Returns the path on the host where a backup archive stays until it is downloaded. */
     static String archive(String root) {
         return root + "/skep-backup.tar.gz";
     }
 
-    /** Where an archive waits on the host for being unpacked. */
+    /** Returns the path on the host where an uploaded archive stays until it is extracted. */
     static String arrived(String root) {
         return root + "/skep-restore.tar.gz";
     }
 
-    /** Where the directory of a manager is kept before anything is done to it. */
+    /** Returns the path of the safety copy that is made before a manager's directory is modified. */
     static String kept(String root, String stamp) {
         return root + "/swarm-before-" + stamp;
     }
 
-    /** The last line of the engine's log that tells, first of all, where its own raft log ends. */
+    /**
+     * Returns a command that prints the last Raft vote in the engine's log. The first position on that line is the end
+     * of the engine's own Raft log.
+     */
     static Command position() {
         return reading("journalctl", "-u", "docker", "-n", "20000", "--no-pager", "-o", "cat")
                 .pipe(reading("grep", "-E", POSITION))
                 .pipe(reading("tail", "-n", "1"));
     }
 
-    /** The names of snapshots and log files, which tell the index they begin at. */
+    /**
+     * Returns a command that lists the snapshots and write-ahead log files, whose names contain their starting index.
+     */
     static Command files(String root) {
         return reading("ls", root + "/swarm/raft/snap-v3-encrypted", root + "/swarm/raft/wal-v3-encrypted");
     }
 
-    /** Copies the directory while the engine runs. */
+    /** Returns a command that copies the directory while the engine is running. */
     static Command keep(String root, String stamp) {
         return script(KEEP, root, kept(root, stamp));
     }
 
-    /** Stops the engine, packs the directory, and starts the engine again. */
+    /** Returns a command that stops the engine, archives the directory and restarts the engine. */
     static Command pack(String root) {
         return script(PACK, root, archive(root));
     }
 
-    /** Stops the engine, puts the directory out of an archive in the place of its own, and starts it again. */
+    /**
+     * Returns a command that stops the engine, replaces the directory with the uploaded archive and restarts the
+     * engine.
+     */
     static Command unpack(String root, String sha256, String stamp) {
         return script(UNPACK, root, arrived(root), sha256, kept(root, stamp));
     }
 
-    /** Removes an archive that was fetched. */
+    /** Returns a command that removes the backup archive from the host. */
     static Command forget(String root) {
         return changing("rm", "-f", archive(root));
     }
 
-    /** Succeeds where the directory came out of the archive with this checksum. */
+    /** Returns a command that succeeds if the directory was restored from the archive with the given checksum. */
     static Command unpacked(String root, String sha256) {
         return reading("test", "-e", mark(root, sha256));
     }
 
-    /** Removes the mark by which that is known. */
+    /** Returns a command that removes the marker file that {@link #unpacked} tests for. */
     static Command unmark(String root, String sha256) {
         return changing("rm", "-f", mark(root, sha256));
     }
@@ -120,12 +128,15 @@ final class RaftCommands {
         return root + "/swarm/skep-restored-" + sha256;
     }
 
-    /** The copies that were kept before something was done. */
+    /** Returns a command that lists the safety copies of the directory. */
     static Command copies(String root) {
         return reading("find", root, "-maxdepth", "1", "-name", "swarm-before-*");
     }
 
-    /** Succeeds where the manager's key is itself encrypted, as in an autolocked swarm; ends with 1 where it certainly is not. */
+    /**
+     * Returns a command that succeeds if the manager's key is encrypted, as it is in an autolocked swarm. Exit code 1
+     * means that the key is definitely not encrypted.
+     */
     static Command locks(String root) {
         return reading("grep", "-q", "ENCRYPTED", root + "/swarm/certificates/swarm-node.key");
     }

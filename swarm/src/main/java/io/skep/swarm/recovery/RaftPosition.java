@@ -6,19 +6,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far a manager's raft log goes. An engine that campaigns for leadership, as all do that hear of no leader, tells in its
- * log the term and index of its last entry; where the log tells nothing, the names of its snapshots and log files tell a lower bound.
+ * The position of the last entry in a manager's Raft log.
  *
- * @param term of the last entry; 0 where only files told
- * @param index of the last entry, or at least this
+ * <p>An engine without a leader starts an election and logs the term and index of its last entry. If the engine's log
+ * has no such line, the names of its snapshots and write-ahead log files give a lower bound.
+ *
+ * @param term the term of the last entry, or 0 if the position was derived from file names
+ * @param index the index of the last entry, or a lower bound for it
  */
 record RaftPosition(long term, long index) {
 
-    /** Of positions that logs told: by term, as raft elects its leaders, then by index. */
+    /** Orders exact positions by term and then by index, as a Raft election does. */
     static final Comparator<RaftPosition> BY_TERM =
             Comparator.comparingLong(RaftPosition::term).thenComparingLong(RaftPosition::index);
 
-    /** Where a term is not known: by what is known of the index. */
+    /** Orders positions by index alone, for use when a term is unknown. */
     static final Comparator<RaftPosition> BY_INDEX = Comparator.comparingLong(RaftPosition::index);
 
     static final RaftPosition UNKNOWN = new RaftPosition(0, 0);
@@ -26,7 +28,7 @@ record RaftPosition(long term, long index) {
     private static final Pattern TOLD = Pattern.compile("logterm: (\\d+), index: (\\d+)");
     private static final Pattern FILE = Pattern.compile("[0-9a-f]{16}-([0-9a-f]{16})\\.(snap|wal)");
 
-    /** What a line of the engine's log told: the first position on it, which is that of the engine itself. */
+    /** Parses the first position in a line of the engine's log, which is the engine's own position. */
     static Optional<RaftPosition> told(String line) {
         Matcher matcher = TOLD.matcher(line);
         return matcher.find()
@@ -34,7 +36,10 @@ record RaftPosition(long term, long index) {
                 : Optional.empty();
     }
 
-    /** What the names of files tell: {@code <term>-<index>.snap} and {@code <number>-<first index>.wal}. */
+    /**
+     * Derives a lower bound from file names of the forms {@code <term>-<index>.snap} and {@code <number>-<first
+     * index>.wal}.
+     */
     static RaftPosition ofFiles(String names) {
         long index = 0;
         Matcher matcher = FILE.matcher(names);
@@ -44,15 +49,15 @@ record RaftPosition(long term, long index) {
         return new RaftPosition(0, index);
     }
 
-    /** Whether the engine's log told it, so that its term is known. */
+    /** Returns whether the position comes from the engine's log, in which case its term is known. */
     boolean exact() {
         return term > 0;
     }
 
-    /** In words that go on a sentence. */
+    /** Describes the position as a clause for use in a message. */
     String words() {
         return exact()
                 ? "its log ends at index " + index + " of term " + term
-                : index > 0 ? "its log goes on at least to index " + index : "how far its log goes is not to be seen";
+                : index > 0 ? "its log reaches at least index " + index : "its log position is unknown";
     }
 }

@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The operations on a swarm that is lost or might be: each the story of its steps, which are carried out one after the other. */
+/** Builds the steps that back up, recover and restore a swarm. The steps of each operation run sequentially. */
 public final class RecoveryOperations {
 
     private RecoveryOperations() {}
 
-    /** From lost managers: what the best one still has is kept, it goes on alone, and the entries of the others go. */
+    /**
+     * Returns the steps that recover from a lost quorum. They copy the chosen manager's Raft data, force a new cluster
+     * on it, and remove the other managers from the node list.
+     */
     public static List<Step> recovery(State state, Address host, String stamp) {
         return List.of(
                 new CopyRaft(Cluster.ADDRESS, host, stamp),
@@ -27,21 +30,21 @@ public final class RecoveryOperations {
     }
 
     /**
-     * A backup of one manager, which is away meanwhile.
+     * Returns the steps that back up one manager, which is unavailable in the meantime.
      *
-     * @param id of its node
-     * @param alone whether the swarm may be without a majority meanwhile
+     * @param id the manager's node ID
+     * @param alone whether the swarm may lose its quorum temporarily
      */
     public static List<Step> backup(Address node, String id, String stamp, boolean alone) {
         return List.of(new PackRaft(node, id, stamp, alone ? PackRaft.GIVEN_UP : PackRaft.KEPT), new AwaitManager(node));
     }
 
-    /** After a backup was fetched. */
+    /** Returns the steps that clean up the host after a backup was downloaded. */
     public static List<Step> fetched(Address node) {
         return List.of(new RemoveRemoteArchive(node));
     }
 
-    /** From a backup that waits on a host: the swarm goes on there, alone. */
+    /** Returns the steps that restore a single-node swarm from an archive that was uploaded to the host. */
     public static List<Step> restoration(State state, Address host, BackupMetadata facts, String stamp) {
         return List.of(
                 new UnpackRaft(Cluster.ADDRESS, host, facts.sha256(), stamp),
@@ -56,17 +59,17 @@ public final class RecoveryOperations {
                 Cluster.ADDRESS, host, id, swarm(state), ForcedCluster.addresses(spec(state, host.as("node"))));
     }
 
-    /** Where an archive is fetched from, and where it is brought, below the engine's data root. */
+    /** Returns the path under the engine's data root from which a backup archive is downloaded. */
     public static String archive(String root) {
         return RaftCommands.archive(root);
     }
 
-    /** Where an archive is to be brought for being unpacked. */
+    /** Returns the path under the engine's data root to which an archive is uploaded for a restore. */
     public static String arrived(String root) {
         return RaftCommands.arrived(root);
     }
 
-    /** The steps above by name, for plans and journals. */
+    /** Returns the step types of these operations, keyed by the names that plans and journals store. */
     public static Map<String, Class<? extends Step>> acts() {
         return Map.of(
                 "KeepRaft", CopyRaft.class,

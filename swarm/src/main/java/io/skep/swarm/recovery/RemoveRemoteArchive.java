@@ -10,9 +10,9 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.HostEngines;
 
 /**
- * Removes an archive that was fetched from its host.
+ * Removes a backup archive from its host after it was downloaded.
  *
- * @param address of the node
+ * @param address the address of the node
  */
 public record RemoveRemoteArchive(Address address) implements Step {
 
@@ -32,7 +32,7 @@ public record RemoveRemoteArchive(Address address) implements Step {
         CommandResult output = world.connect(target()).run(RaftCommands.forget(root));
         if (!output.ok()) {
             throw new RemoteException(
-                    ObjectNames.shown(address) + ": " + RaftCommands.archive(root) + " cannot be removed: " + CommandError.by(output),
+                    ObjectNames.shown(address) + ": failed to remove " + RaftCommands.archive(root) + ": " + CommandError.by(output),
                     false);
         }
         return Entries.NONE;

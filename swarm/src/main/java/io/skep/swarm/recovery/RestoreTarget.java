@@ -12,35 +12,32 @@ import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 
 /**
- * The host on which a swarm is to go on from a backup.
+ * The host on which a swarm is restored from a backup.
  *
- * @param root where its engine keeps its data
- * @param unpacked whether a run that was broken off unpacked the backup there already
+ * @param root the data root of the host's engine
+ * @param unpacked whether an interrupted restore has already extracted the backup on this host
  */
 public record RestoreTarget(Address host, String root, boolean unpacked) {
 
-    /** Finds it, and refuses one that is in a swarm, or any while the old swarm answers. */
+    /**
+     * Finds the host with the given name. Unless an interrupted restore is being resumed, the host must not be in a
+     * swarm and the old swarm must not be reachable.
+     *
+     * @throws UserError if the host is unknown or one of these conditions is not met
+     */
     public static RestoreTarget of(ReadContext window, String name, String sha256)
             throws RemoteException, InterruptedException {
         Address host = HostLookup.among(window.outputs("host").keySet(), name)
-                .orElseThrow(() -> new UserError("There is no host " + name + " in the state. Known are "
-                        + window.outputs("host").keySet().stream()
-                                .map(ObjectNames::shown)
-                                .toList()
-                        + ". To make a host and its engine only, type: skep apply -target='"
-                        + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name)
-                        + "'; an instance is engine.NAME[\"KEY\"]"));
+                .orElseThrow(() -> new UserError("Host " + name + " is not in the state. Known hosts: " + window.outputs("host").keySet().stream().map(ObjectNames::shown).toList() + ". To create only a host and its engine, run `skep apply -target='" + (name.startsWith("host.") ? name.replaceFirst("host", "engine") : "engine." + name) + "'`. For one instance of a block, use engine.NAME[\"KEY\"]."));
         EngineReader engine = HostEngines.look(window, host);
         String root = DataRoot.of(engine);
         boolean unpacked =
                 window.look(host).look(RaftCommands.unpacked(root, sha256)).ok();
         if (!unpacked && Managers.find(window) instanceof Managers.Found.Reached reached) {
-            throw new UserError("The swarm is there: " + reached.engine().host()
-                    + " answers for it. A backup is for a swarm that is lost.");
+            throw new UserError("The swarm is still running: manager " + reached.engine().host() + " is reachable. A backup can be restored only if the swarm is lost.");
         }
         if (!unpacked && !Membership.of(engine).inactive()) {
-            throw new UserError(name + " is in a swarm; a backup is restored on a host that is in none. Choose another"
-                    + " host, or have it leave: type docker swarm leave --force there");
+            throw new UserError(name + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.");
         }
         return new RestoreTarget(host, root, unpacked);
     }

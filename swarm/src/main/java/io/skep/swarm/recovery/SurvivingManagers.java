@@ -15,10 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The managers that still answer, and the one whose raft log goes furthest: what that does not hold, no other holds either.
+ * Compares the Raft logs of the managers that are still reachable and selects the most up-to-date one. No other
+ * reachable manager has data that the selected one is missing.
  *
- * @param best the host to go on from; the first by name among those that are as far
- * @param reasons one line for each of them
+ * @param best the host to recover from; the first by name if there is a tie
+ * @param reasons one line per manager that describes its log position
  */
 public record SurvivingManagers(Address best, List<String> reasons) {
     public SurvivingManagers {
@@ -27,7 +28,7 @@ public record SurvivingManagers(Address best, List<String> reasons) {
 
     private record Survivor(Address host, RaftPosition position) {}
 
-    /** Compares those that answer; fails where none of them can be read. */
+    /** Compares the reachable managers. Fails if none of them can be read. */
     public static SurvivingManagers of(ReadContext window, LeaderlessSwarm headless) throws RemoteException, InterruptedException {
         List<Survivor> found = new ArrayList<>();
         for (Address host : headless.answering()) {
@@ -41,7 +42,7 @@ public record SurvivingManagers(Address best, List<String> reasons) {
                         .toList());
     }
 
-    /** The best of those whose logs told, unless only a file's name tells of a log that goes on further. */
+    /** Selects the highest exact position, unless another manager's file names prove that its log is longer. */
     private static Survivor best(List<Survivor> found) {
         Optional<Survivor> told = furthest(found, true, RaftPosition.BY_TERM);
         Optional<Survivor> ofFiles = furthest(found, false, RaftPosition.BY_INDEX);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 
-/** The names in a compressed tar archive (POSIX ustar headers of 512 bytes, as GNU tar writes them too). */
+/**
+ * Lists the entry names of a gzip-compressed tar archive. It reads 512-byte POSIX ustar headers, which GNU tar also
+ * writes.
+ */
 final class TarNames {
 
     private static final int BLOCK = 512;
@@ -19,14 +22,14 @@ final class TarNames {
 
     private TarNames() {}
 
-    /** Reads the archive to its end, so that the checksum of its compression is compared too. */
+    /** Returns the entry names. Reads the archive to its end, so that the gzip checksum is verified too. */
     static List<String> in(byte[] archive) throws IOException {
         List<String> names = new ArrayList<>();
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(archive))) {
             boolean ended = false;
             for (byte[] header = in.readNBytes(BLOCK); header.length > 0; header = in.readNBytes(BLOCK)) {
                 if (header.length < BLOCK) {
-                    throw new EOFException("a header is cut short");
+                    throw new EOFException("a tar header is truncated");
                 }
                 if (header[0] == 0) {
                     ended = true;
@@ -37,7 +40,7 @@ final class TarNames {
                 in.skipNBytes((size + BLOCK - 1) / BLOCK * BLOCK);
             }
             if (!ended) {
-                throw new EOFException("its end is missing");
+                throw new EOFException("the end-of-archive marker is missing");
             }
         }
         return names;

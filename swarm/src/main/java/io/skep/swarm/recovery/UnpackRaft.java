@@ -13,13 +13,13 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 
 /**
- * Puts the raft log, certificates and keys out of an archive that waits on a host in the place of its engine's own. Refused on a
- * host that is in a swarm, unless that came out of the same archive.
+ * Replaces an engine's Raft log, certificates and keys with those from an uploaded archive. Fails if the host is in a
+ * swarm, unless that swarm was restored from the same archive.
  *
- * @param address of the swarm
- * @param host where the archive is
- * @param sha256 its checksum
- * @param stamp the moment of the operation: each is an act of its own
+ * @param address the address of the swarm
+ * @param host the host to which the archive was uploaded
+ * @param sha256 the checksum of the archive
+ * @param stamp the timestamp of the operation, which makes the steps of different operations distinct
  */
 public record UnpackRaft(Address address, Address host, String sha256, String stamp) implements Step {
 
@@ -30,7 +30,7 @@ public record UnpackRaft(Address address, Address host, String sha256, String st
 
     @Override
     public String title() {
-        return "Unpack the backup on " + ObjectNames.shown(host) + " and start its engine from it";
+        return "Extract the backup on " + ObjectNames.shown(host) + " and restart the engine from it";
     }
 
     @Override
@@ -41,15 +41,13 @@ public record UnpackRaft(Address address, Address host, String sha256, String st
         if (!connection.run(RaftCommands.unpacked(root, sha256)).ok()
                 && !Membership.of(engine).inactive()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " is in a swarm; a backup is restored on a host that is in none. Choose another"
-                            + " host, or have it leave: type docker swarm leave --force there",
+                    ObjectNames.shown(host) + " is in a swarm. A backup can be restored only on a host that is not in one." + " Choose another host, or run `docker swarm leave --force` on this one.",
                     false);
         }
         CommandResult output = connection.runDetached(world.stepId(), RaftCommands.unpack(root, sha256, stamp), world::say);
         if (!output.ok()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": the backup was not unpacked, or its engine did not start from it. It said: "
-                            + CommandError.by(output),
+                    ObjectNames.shown(host) + ": failed to extract the backup or to start the engine from it. Command output: " + CommandError.by(output),
                     false);
         }
         return Entries.NONE;

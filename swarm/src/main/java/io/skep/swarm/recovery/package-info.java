@@ -1,4 +1,7 @@
-/** What is done when a swarm is lost or might be: backups of it, a swarm begun anew from one manager's raft, and which manager that is. */
+/**
+ * Disaster recovery for a swarm: backup, restore, and forcing a new cluster from the manager with the most up-to-date
+ * Raft log.
+ */
 @NullMarked
 package io.skep.swarm.recovery;
 

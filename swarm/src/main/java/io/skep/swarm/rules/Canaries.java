@@ -7,14 +7,14 @@ import io.skep.swarm.manager.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hosts that {@code upgrade.canary} names, each by its name or its address. */
+/** The hosts that {@code upgrade.canary} lists, each by name or by resource address. */
 record Canaries(List<String> names) {
 
     static boolean matches(Address node, String name) {
         return node.label().equals(name) || node.as("host").toString().equals(name);
     }
 
-    /** An error for each name that matches no node of the swarm, or more than one. */
+    /** Returns an error for each name that matches no node of the swarm, or more than one. */
     List<Diagnostic> problems(PlanContext planned) {
         String place = planned.place(Cluster.ADDRESS)
                 .map(written -> " (" + written + ")")
@@ -27,16 +27,14 @@ record Canaries(List<String> names) {
                     .toList();
             if (hosts.isEmpty()) {
                 wrong.add(Diagnostic.error(
-                                "No such canary",
-                                "upgrade.canary names \"" + word + "\", and no host of the swarm is called so" + place
-                                        + ".")
-                        .withHint("Write the name or the address of a host that has a block swarm."));
+                                "Unknown canary host",
+                                "upgrade.canary lists \"" + word + "\", but no host in the swarm has that name" + place + ".")
+                        .withHint("Use the name or address of a host that has a `swarm` block."));
             } else if (hosts.size() > 1) {
                 wrong.add(Diagnostic.error(
-                                "More than one canary of this name",
-                                "upgrade.canary names \"" + word + "\", and so are called "
-                                        + String.join(" and ", hosts) + place + ".")
-                        .withHint("Write the address of the host, such as " + hosts.getFirst() + ", as a text."));
+                                "Ambiguous canary host",
+                                "upgrade.canary lists \"" + word + "\", which matches " + String.join(" and ", hosts) + place + ".")
+                        .withHint("Use the host's address as a string, such as " + hosts.getFirst() + "."));
             }
         }
         return wrong;

@@ -18,17 +18,18 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
 /**
- * Limits how many nodes a plan takes out of service at once, whatever the reason (guarantee 13). The batches are, in order:
+ * Limits how many nodes a plan takes out of service at once, for any reason (guarantee 13). The batches run in this
+ * order:
  *
  * <ol>
- *   <li>nodes that are out of service already, and nodes that join;
- *   <li>each canary by itself;
- *   <li>workers, {@code upgrade.batch} at a time;
- *   <li>managers, which {@link KeepQuorum} and {@link OneManagerEngineAtATime} take one at a time;
- *   <li>workers that are removed for good.
+ * <li>nodes that are already out of service, and nodes that join;
+ * <li>each canary by itself;
+ * <li>workers, {@code upgrade.batch} at a time;
+ * <li>managers, which {@link KeepQuorum} and {@link OneManagerEngineAtATime} order one at a time;
+ * <li>workers that are removed permanently.
  * </ol>
  *
- * A batch begins when the one before it is back in service, so nothing more is taken away after a failure.
+ * <p>A batch starts only when the previous one is back in service, so no further nodes are disrupted after a failure.
  */
 public final class DisruptionBatches implements OrderRule {
 
@@ -77,7 +78,10 @@ public final class DisruptionBatches implements OrderRule {
         }
     }
 
-    /** What one drain takes from a service must not be recorded as its normal size before another drain of the same batch. */
+    /**
+     * Takes all service snapshots of a batch before any of its drains. Otherwise a snapshot could record a replica
+     * count that another drain has reduced as the service's normal size.
+     */
     private static void noteBeforeDraining(StepGraph graph, List<Stretch> batch) {
         List<Node> notes = batch.stream()
                 .map(Stretch::first)

@@ -20,12 +20,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Everything in a plan that takes a node out of service or brings one into it. Pure.
+ * Classifies the steps of a plan that take a node out of service or bring one into service. Has no side effects.
  *
- * @param recoveries bring a node into service without taking one out
- * @param temporary take a node out and bring it back: an engine upgrade, a reboot, a replacement, a rejoin
- * @param undrained restart the engine of a worker whose node the plan leaves out, as with {@code -target}
- * @param removals remove a working worker for good
+ * @param recoveries steps that bring a node into service without taking one out
+ * @param temporary steps that take a node out and bring it back: an engine upgrade, a reboot, a replacement or a rejoin
+ * @param undrained steps that restart the engine of a worker whose node is excluded from the plan, as with {@code
+ *     -target}
+ * @param removals steps that permanently remove a healthy worker
  */
 record Disruptions(
         List<Stretch> recoveries,
@@ -57,7 +58,8 @@ record Disruptions(
                 node -> planned.change(node) instanceof Change.Delete
                         && !managers.contains(node)
                         && inService(planned, node)));
-        // A node that joins may be one whose replacement failed halfway. Only in a plain upgrade do new hosts wait.
+        // A joining node may be the result of a replacement that failed halfway. New hosts wait only in a plain
+        // upgrade.
         for (Address node : joining) {
             if (replaces || !found.removals.isEmpty() || startedEarlier(planned, node.as("host"))) {
                 found.recoveries.add(whole(graph.steps(node)));

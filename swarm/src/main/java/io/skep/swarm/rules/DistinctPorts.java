@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A port of the routing mesh is one service's: two that ask for it are refused, which a swarm does not do where they come at once, and who takes
- * one over waits until it is free. Services may share one that all of them publish in host mode. Source: swarmkit's
- * manager/controlapi/service.go, {@code checkPortConflicts}.
+ * Ensures that each routing mesh port belongs to only one service. The rule rejects a plan in which two services
+ * publish the same port, which the swarm fails to detect if the requests arrive concurrently. A service that takes over
+ * a port waits until the port is released. Services may share a port if all of them publish it in host mode.
+ *
+ * <p>Source: {@code checkPortConflicts} in SwarmKit's manager/controlapi/service.go.
  */
 public final class DistinctPorts implements OrderRule {
 
-    /** That a service publishes a port, {@code 80/tcp}. */
+    /** A service's claim to a published port, such as {@code 80/tcp}. */
     private record Claim(Address service, String port, boolean mesh) {
 
         boolean excludes(Claim other) {
@@ -88,14 +90,14 @@ public final class DistinctPorts implements OrderRule {
         return planned.seen(service) instanceof Observed.Present there ? there.values() : Entries.NONE;
     }
 
-    /** The steps that give the swarm a service's spec; none where the plan leaves it as it is. */
+    /** Returns the steps that create or update a service, or none if the plan leaves it unchanged. */
     private static List<Node> sending(StepGraph graph, Address service) {
         return graph.steps(service).stream()
                 .filter(node -> node.step() instanceof CreateService || node.step() instanceof UpdateService)
                 .toList();
     }
 
-    /** Without ports of which something is sensitive or not known yet. */
+    /** Returns the ports that a service publishes, except those with a sensitive or unknown value. */
     private static List<Claim> claims(Address service, Entries spec) {
         List<Claim> claims = new ArrayList<>();
         for (Value each : Values.itemsOf(spec, "port")) {
@@ -112,17 +114,16 @@ public final class DistinctPorts implements OrderRule {
 
     private static Diagnostic twice(PlanContext planned, Claim one, Claim other) {
         return Diagnostic.error(
-                        "A port is published twice",
+                        "Duplicate published port",
                         planned.told(one.service()) + " and " + planned.told(other.service()) + " both publish "
                                 + one.port() + ".")
-                .withHint("Give one of them another port, and leave neither out of the plan.");
+                .withHint("Change the port of one of the services, and include both in the plan.");
     }
 
     private static Diagnostic stillHeld(PlanContext planned, Claim held, Address taker) {
         return Diagnostic.error(
-                        "A port is not free in time",
-                        planned.told(taker) + " is to publish " + held.port() + ", which " + held.service()
-                                + " can give up only afterwards.")
-                .withHint("Take it from " + held.service() + " and apply; then give it to " + taker + ".");
+                        "Published port is still in use",
+                        planned.told(taker) + " needs to publish " + held.port() + ", but " + held.service() + " cannot release that port until later in the plan.")
+                .withHint("Remove the port from " + held.service() + " and apply. Then add it to " + taker + ".");
     }
 }

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encrypted overlays carry nothing between an engine 29 and an older one, so that an upgrade over this border cuts them in two until it is done:
- * that is told. Source: moby/moby issue 51798, 2025-12-30, open since.
+ * Warns that an upgrade across Docker Engine 29 partitions encrypted overlay networks until it completes. Such networks
+ * carry no traffic between Engine 29 and older engines.
+ *
+ * <p>Source: moby/moby issue 51798, reported on 2025-12-30 and still open.
  */
 public final class EncryptedOverlayCompatibility implements OrderRule {
 
@@ -46,17 +48,14 @@ public final class EncryptedOverlayCompatibility implements OrderRule {
         }
         return List.of(new Diagnostic(
                 Severity.WARNING,
-                "Encrypted networks are cut while engines differ",
-                String.join(", ", encrypted) + " cannot carry anything between nodes with Docker Engine " + BORDER
-                        + " and older ones, and " + crossing.get() + " is brought over that border"
-                        + " (told 2025-12-30, https://github.com/moby/moby/issues/51798).",
+                "Encrypted networks are partitioned while engine versions differ",
+                String.join(", ", encrypted) + " cannot carry traffic between nodes with Docker Engine " + BORDER + " and nodes with older versions. This plan moves " + crossing.get() + " across that version boundary" + " (reported 2025-12-30, https://github.com/moby/moby/issues/51798).",
                 null,
                 List.of(),
-                "Upgrade all nodes at once in a quiet hour: upgrade { batch = ... }, or take the encryption out until it is"
-                        + " done."));
+                "Upgrade all nodes at once in a maintenance window with upgrade { batch = ... }," + " or disable encryption until the upgrade is complete."));
     }
 
-    /** 28 of {@code 28.5.2}; 0 where no version is asked for. */
+    /** Returns the major version, such as 28 for {@code 28.5.2}, or 0 if no version is specified. */
     private static int major(Entries engine) {
         String version = Values.textOf(engine, "version").orElse("");
         String digits = version.substring(version.indexOf(':') + 1).replaceFirst("\\D.*", "");

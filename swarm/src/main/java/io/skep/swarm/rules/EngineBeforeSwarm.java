@@ -10,8 +10,9 @@ import io.skep.swarm.node.membership.UnlockNode;
 import java.util.List;
 
 /**
- * The swarm begins once its first manager has its engine: the swarm's own block names no host to need. Where it is there and not recorded, its
- * managers are unlocked in between.
+ * Initializes the swarm only after the engine of its first manager is installed. The rule is needed because the swarm's
+ * block references no host that it could depend on. If the swarm exists but is not in the state, its managers are
+ * unlocked between those two steps.
  */
 public final class EngineBeforeSwarm implements OrderRule {
 

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A swarm is never made anew under what runs in it: settings that are fixed at its beginning are refused later. */
+/**
+ * Rejects a plan that would replace the swarm and thereby stop its workloads. This includes changes to settings that
+ * can be set only when the swarm is initialized.
+ */
 public final class ForbidSwarmReplacement implements OrderRule {
 
     @Override
@@ -32,10 +35,10 @@ public final class ForbidSwarmReplacement implements OrderRule {
         if (replace.cause() == Change.Cause.NEEDS) {
             return List.of(
                     Diagnostic.error(
-                                    "The swarm would go with its manager",
-                                    "The host or engine of its only manager is to be made anew by this plan, and all that the swarm runs would end.")
+                                    "Replacing the only manager would destroy the swarm",
+                                    "This plan replaces the host or engine of the only manager, which would stop everything that runs in the swarm.")
                             .withHint(
-                                    "Have another host be a manager too, in this plan or before it: the swarm then goes on with that one."));
+                                    "Add another manager, in this plan or an earlier one, so that the swarm keeps running."));
         }
         String fixed = replace.differences().stream()
                 .filter(Difference::replaces)
@@ -44,15 +47,15 @@ public final class ForbidSwarmReplacement implements OrderRule {
                 .collect(Collectors.joining(", "));
         return List.of(
                 Diagnostic.error(
-                                "The swarm cannot be changed in this",
-                                "Fixed when the swarm began: " + fixed
-                                        + ". A new swarm would end everything that runs in this one.")
+                                "Swarm setting cannot be changed",
+                                "These settings are fixed when the swarm is initialized: " + fixed + ". Replacing the swarm would stop everything that runs in it.")
                         .withHint(
-                                "Put the old value back. To begin a new swarm with the new one, take the swarm and what runs there out of"
-                                        + " the topology, apply, and put them back: all stops in between, and the hosts stay."));
+                                "Restore the previous value. To initialize a new swarm with the new value, remove the swarm and its workloads" + " from the topology, apply, and add them back. All workloads stop in between, but the hosts are kept."));
     }
 
-    /** The only manager, where the topology or the command line would have it leave and join again. */
+    /**
+     * Returns the description of the only manager if the topology or the command line would make it leave and rejoin.
+     */
     private static Optional<String> loneManager(PlanContext planned) {
         List<Address> managers = planned.wanted("node").stream()
                 .filter(node -> planned.spec(node).filter(ForbidSwarmReplacement::manages).isPresent()
@@ -75,9 +78,8 @@ public final class ForbidSwarmReplacement implements OrderRule {
 
     private static Diagnostic cannotJoinAgain(String node) {
         return Diagnostic.error(
-                        "The only manager cannot join anew",
-                        node
-                                + " would have to leave the swarm and join it again, and the topology has no other manager to keep it meanwhile.")
-                .withHint("Have another host be a manager too, in this plan or before it.");
+                        "The only manager cannot rejoin the swarm",
+                        node + " would have to leave and rejoin the swarm, but the topology has no other manager to keep the swarm running.")
+                .withHint("Add another manager, in this plan or an earlier one.");
     }
 }

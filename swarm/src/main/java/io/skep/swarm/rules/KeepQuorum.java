@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The managers keep a majority at every step: they come one after the other, all that come are there before any goes, and
- * they go one after the other. A swarm without a manager is refused; an even number of them is warned of.
+ * Keeps the manager quorum at every step. Managers are added one at a time and removed one at a time, and all additions
+ * precede the first removal. The rule also rejects a swarm without a manager and warns about an even number of
+ * managers.
  */
 public final class KeepQuorum implements OrderRule {
 
@@ -30,18 +31,17 @@ public final class KeepQuorum implements OrderRule {
         Set<Address> coming = Ordering.coming(graph);
         Set<Address> going = Ordering.having(graph, DemoteNode.class);
         Set<Address> there = PlannedQuorum.seen(graph, planned).answering();
-        // Who is a manager already, though that is not recorded, comes last: its engine may have to wait for the
+        // A node that is already a manager but not in the state goes last, because its engine may have to wait for the
         // others.
         List<Stretch> additions = Ordering.additions(graph, coming::contains).stream()
                 .sorted((one, other) -> Boolean.compare(
                         there.contains(one.first().step().address()),
                         there.contains(other.first().step().address())))
-                // Of such a one no more than that it is recorded is needed before others go.
+                // For such a node, removals need to wait only for the step that adds it to the state.
                 .map(come ->
                         there.contains(come.first().step().address()) ? new Stretch(come.first(), come.first()) : come)
                 .toList();
-        // One that does not answer counts against the majority while it is there; the sort keeps the order of the
-        // others.
+        // Unreachable managers are removed first because they count against the quorum. The sort is stable.
         List<Stretch> removals = Ordering.removals(graph, going::contains).stream()
                 .sorted((one, other) -> Boolean.compare(
                         PlannedQuorum.answers(planned, one.first().step().address()),
@@ -50,7 +50,7 @@ public final class KeepQuorum implements OrderRule {
         Ordering.chain(graph, removals);
         Ordering.chain(graph, additions);
         Ordering.order(graph, additions, removals);
-        // A manager that is locked now counts for the majority again once it is unlocked.
+        // A locked manager counts toward the quorum again once it is unlocked.
         Ordering.order(
                 graph,
                 Ordering.stretches(graph, "node", step -> step instanceof UnlockNode && !there.contains(step.address())),
@@ -69,17 +69,16 @@ public final class KeepQuorum implements OrderRule {
             found.add(Diagnostic.error(
                             "The swarm has no manager",
                             "Nodes, networks and services need a swarm with at least one manager.")
-                    .withHint("Write swarm { role = \"manager\" } in the block of one host."));
+                    .withHint("Add swarm { role = \"manager\" } to a host block."));
         }
         if (managers > 0 && managers % 2 == 0) {
             found.add(new Diagnostic(
                     Severity.WARNING,
-                    "An even number of managers",
-                    "With " + managers + " managers the swarm survives the loss of " + (managers / 2 - 1)
-                            + ", no more than with " + (managers - 1) + ".",
+                    "Even number of managers",
+                    "With " + managers + " managers the swarm tolerates the loss of " + (managers / 2 - 1) + ", the same as with " + (managers - 1) + ".",
                     null,
                     List.of(),
-                    "Use " + (managers - 1) + " or " + (managers + 1) + "."));
+                    "Use " + (managers - 1) + " or " + (managers + 1) + " managers."));
         }
         return found;
     }

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A legacy swarm ends before swarm mode begins: its managers go first, so that nobody places anything any more, then its agents, and a host's
- * are gone before its engine is changed and before it is a node. Where an engine still has the key-value store of those days, swarm mode
- * cannot begin, which is said before anything is done.
+ * Removes a legacy (Classic) swarm before swarm mode starts. The legacy managers are removed first, so that they
+ * schedule no more containers, and then the agents. A host's legacy containers are removed before its engine changes
+ * and before it becomes a node.
+ *
+ * <p>The rule also rejects a plan in which an engine still uses the legacy cluster store, which prevents swarm mode.
  */
 public final class LegacyBeforeSwarmMode implements OrderRule {
 
@@ -59,7 +61,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         return found;
     }
 
-    /** Hosts that come into a legacy swarm though nothing says that their engines are to be reached from outside. */
+    /** Warns about hosts that join a legacy swarm although their engines are not configured for remote access. */
     private static List<Diagnostic> unheard(PlanContext planned) {
         List<Diagnostic> found = new ArrayList<>();
         for (Address legacy : planned.wanted(LegacyType.KIND)) {
@@ -71,15 +73,10 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
                     .isPresent();
             if (tls && !reached && planned.change(legacy) instanceof Change.Create) {
                 found.add(Diagnostic.error(
-                                "An engine that nobody reaches",
-                                legacy
-                                        + planned.place(legacy)
-                                                .map(at -> " (" + at + ")")
-                                                .orElse("")
-                                        + " is to be in a legacy swarm, and " + legacy.as("engine")
-                                        + " has no block tls: nothing here gives it certificates or has it listen on a port.")
+                                "Engine is not configured for remote access",
+                                legacy + planned.place(legacy).map(at -> " (" + at + ")").orElse("") + " joins a legacy swarm, but " + legacy.as("engine") + " has no `tls` block. skep will not issue certificates for the engine or make it listen on a port.")
                         .withHint(
-                                "Write engine { tls { listen = \"0.0.0.0:2376\" } }, unless somebody else sees to that.")
+                                "Add engine { tls { listen = \"0.0.0.0:2376\" } }, unless TLS is configured outside skep.")
                         .asWarning());
             }
         }
@@ -111,7 +108,7 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
         return found;
     }
 
-    /** Whether the plan takes the store out of the engine's settings. */
+    /** Returns whether the plan removes the cluster store from the engine's settings. */
     private static boolean goes(PlanContext planned, Address engine) {
         return switch (planned.change(engine)) {
             case Change.Update update ->
@@ -129,21 +126,16 @@ public final class LegacyBeforeSwarmMode implements OrderRule {
 
     private static Diagnostic written(Address node, Address engine, List<String> options, Optional<String> place) {
         return Diagnostic.error(
-                        "An engine that cannot be in a swarm",
-                        node + " is to be in the swarm, and the options of " + engine
-                                + place.map(at -> " (" + at + ")").orElse("") + " have " + String.join(", ", options)
-                                + ": swarm mode refuses them, and engines since 23.0 do not start with them.")
-                .withHint("Take them out: networks of a swarm need no store of their own.");
+                        "Engine is incompatible with swarm mode",
+                        node + " is configured as a swarm node, but the options of " + engine + place.map(at -> " (" + at + ")").orElse("") + " include " + String.join(", ", options) + ". Swarm mode rejects these options, and Docker Engine 23.0 and later does not start with them.")
+                .withHint("Remove these options. Swarm networks do not need an external key-value store.");
     }
 
     private static Diagnostic there(Address node, String store) {
         return Diagnostic.error(
-                        "An engine that cannot be in a swarm",
-                        node + " is to be in the swarm, and the engine of its host runs with --cluster-store=" + store
-                                + ": swarm mode refuses it, and engines since 23.0 do not start with it.")
+                        "Engine is incompatible with swarm mode",
+                        node + " is configured as a swarm node, but its engine runs with --cluster-store=" + store + ". Swarm mode rejects this option, and Docker Engine 23.0 and later does not start with it.")
                 .withHint(
-                        "docker-machine wrote it to /etc/systemd/system/docker.service.d/10-machine.conf. Take --cluster-store,"
-                                + " --cluster-advertise and --cluster-store-opt out there, then type: systemctl daemon-reload &&"
-                                + " systemctl restart docker");
+                        "docker-machine wrote the option to /etc/systemd/system/docker.service.d/10-machine.conf." + " Remove --cluster-store, --cluster-advertise and --cluster-store-opt from that file, then run" + " `systemctl daemon-reload && systemctl restart docker`.");
     }
 }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A drain that somebody typed is not undone without a word: who drained the node and when is told, and how to keep it so. */
+/**
+ * Warns when a plan reactivates a node that was drained with {@code skep drain}. The warning says when the node was
+ * drained and how to keep it drained.
+ */
 public final class ManualDrainWarning implements OrderRule {
 
     @Override
@@ -31,11 +34,9 @@ public final class ManualDrainWarning implements OrderRule {
                     ? ManualDrain.since(seen.outputs())
                     : Optional.empty();
             since.ifPresent(moment -> told.add(Diagnostic.error(
-                            "Drained by a command, and not by the topology",
-                            planned.told(node)
-                                    + " was drained by skep drain at " + moment
-                                    + ". This plan has it take tasks again.")
-                    .withHint("To keep it drained, write availability = \"drain\" in its block swarm.")
+                            "Manual drain will be reverted",
+                            planned.told(node) + " was drained by `skep drain` at " + moment + ". This plan makes it accept tasks again.")
+                    .withHint("To keep the node drained, set availability = \"drain\" in its `swarm` block.")
                     .asWarning()));
         }
         return told;

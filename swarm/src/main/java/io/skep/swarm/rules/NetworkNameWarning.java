@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 
-/** A service may name a network that somebody else made; where it newly names one that is nearly one of the topology's, that is warned of. */
+/**
+ * Warns about a likely typo in a network name. A service may use a network that skep does not manage, so the rule warns
+ * only if a newly attached network has a name similar to one in the topology.
+ */
 public final class NetworkNameWarning implements OrderRule {
 
     @Override
@@ -36,9 +39,8 @@ public final class NetworkNameWarning implements OrderRule {
                 if (!ours.contains(network) && !joined.contains(network) && !names.contains(name)) {
                     NameSuggester.hint(name, names)
                             .ifPresent(hint -> told.add(Diagnostic.warning(
-                                            "A network that the topology does not make",
-                                            planned.told(service) + " joins \"" + name
-                                                    + "\", which the swarm must have already.")
+                                            "Network is not defined in the topology",
+                                            planned.told(service) + " is attached to \"" + name + "\", which must already exist in the swarm.")
                                     .withHint(hint)));
                 }
             }

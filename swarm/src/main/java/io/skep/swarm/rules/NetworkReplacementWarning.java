@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Where a network must go before its successor comes, the services on it stop meanwhile: the plan says which, and what to write instead. */
+/**
+ * Warns when a network must be destroyed before its replacement is created. The warning lists the services that stop in
+ * the meantime and says how to avoid the downtime.
+ */
 public final class NetworkReplacementWarning implements OrderRule {
 
     @Override
@@ -44,14 +47,13 @@ public final class NetworkReplacementWarning implements OrderRule {
         if (stopped.isEmpty() || why.isEmpty()) {
             return Optional.empty();
         }
-        String detail = replace.address() + " is made anew, and the old one must go first: " + why.get()
-                + ". Meanwhile these stop: " + stopped + ".";
+        String detail = replace.address() + " is replaced, and the old network must be destroyed first: " + why.get() + ". These services stop in the meantime: " + stopped + ".";
         return Optional.of(new Diagnostic(
                 Severity.WARNING,
-                "Services stop for their network",
+                "Network replacement stops services",
                 detail,
                 null,
                 List.of(),
-                "With another subnet, or none, they would move to the new one without a stop."));
+                "Use a different subnet, or none, to move the services to the new network without downtime."));
     }
 }

@@ -25,9 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Engines of managers that are changed, which may restart them, are changed one after the other, and so are hosts of managers that start again. That
- * is done before managers come or go; where only those that come make it a majority without the one that restarts, after they have come; where it is
- * none even then, after those have gone that go. Which of them leads is not known while planning.
+ * Changes manager engines and reboots manager hosts one at a time, because each may take a manager offline.
+ *
+ * <p>These steps normally run before managers are added or removed. They run after the additions if the quorum needs
+ * the new managers during a restart. They run after the removals if there would be no quorum even then. The current
+ * leader is not known at plan time.
  */
 public final class OneManagerEngineAtATime implements OrderRule {
 
@@ -51,18 +53,19 @@ public final class OneManagerEngineAtATime implements OrderRule {
         Set<Address> going = Ordering.having(graph, DemoteNode.class);
         PlannedQuorum now = PlannedQuorum.seen(graph, planned);
         unlockFirst(graph, now, engines);
-        // One that an earlier run made a manager, and could not record, is missed when it restarts like any other.
+        // A node that an earlier run promoted but failed to save in the state counts toward the quorum like any other
+        // manager.
         Set<Address> coming = new TreeSet<>(Ordering.coming(graph));
         coming.removeAll(now.answering());
-        // One that goes and comes again is counted as one that comes.
+        // A manager that leaves and rejoins counts as an addition.
         Set<Address> again = Ordering.coming(graph);
         List<Stretch> removals = Ordering.removals(graph, node -> going.contains(node) && !again.contains(node));
-        // Nobody comes to a swarm that is not recorded before its managers have their engines.
+        // If the swarm is not in the state, no node can join it before the engines of its managers are ready.
         boolean wait = !coming.isEmpty()
                 && !(planned.change(Cluster.ADDRESS) instanceof Change.Create)
                 && !engines.stream()
                         .allMatch(engine -> during(graph, now, removals, engine).spares(node(engine)));
-        // Who comes has its engine changed before; nobody is missed while that restarts.
+        // The engine of a future manager changes before its promotion, when a restart does not affect the quorum.
         List<Stretch> first = engines.stream()
                 .filter(engine -> wait && coming.contains(node(engine)))
                 .toList();
@@ -90,19 +93,22 @@ public final class OneManagerEngineAtATime implements OrderRule {
         return said;
     }
 
-    /** Nodes return after a swarm is recorded, and that is done after the engines of its managers. */
+    /**
+     * Returns an error if several managers restart while the swarm is not in the state. The steps that wait for a node
+     * to return run only after the swarm is added to the state, which follows the changes to its managers' engines.
+     */
     private static Optional<Diagnostic> unrecorded(PlannedQuorum now, List<Stretch> engines) {
         long missed = engines.stream()
                 .filter(engine -> now.managers().contains(node(engine)))
                 .count();
         return Optional.of(Diagnostic.error(
-                                "Managers would be away together",
-                                "The swarm is not recorded yet, and nothing would wait until each is a manager again.")
-                        .withHint("Apply first without the change of the engines, and then with it."))
+                                "Several managers would be down at once",
+                                "The swarm is not in the state yet, so skep cannot wait for each manager to return before it restarts the next.")
+                        .withHint("Apply without the engine changes first, then apply again with them."))
                 .filter(_ -> missed > 1);
     }
 
-    /** The steps that may take the engine of this manager away. */
+    /** Returns the host and engine steps that may take this manager offline. */
     private static List<Node> changes(StepGraph graph, PlanContext planned, Address node) {
         return Stream.of("host", "engine")
                 .map(node::as)
@@ -111,7 +117,10 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 .toList();
     }
 
-    /** A host that starts again has been reached long before its engine is a manager again, and only the acts of its node wait for that. */
+    /**
+     * Returns an error if manager hosts reboot without the node steps that wait for them. A rebooted host is reachable
+     * long before its engine is a manager again, and only the node's steps wait for that.
+     */
     private static List<Diagnostic> unwatched(StepGraph graph, PlanContext planned, List<Stretch> engines) {
         List<Address> nodes =
                 engines.stream().map(OneManagerEngineAtATime::node).toList();
@@ -126,13 +135,14 @@ public final class OneManagerEngineAtATime implements OrderRule {
         }
         String targets = nodes.stream().map(node -> " -target='" + node + "'").collect(Collectors.joining());
         return List.of(Diagnostic.error(
-                        "Managers would be away together",
-                        "Started again by this plan: " + hosts
-                                + ". It leaves out what waits until each is a manager again.")
-                .withHint("To have them go one after the other, type it without -refresh=false: skep apply" + targets));
+                        "Several managers would be down at once",
+                        "This plan reboots " + hosts + ", but it excludes the steps that wait for each manager to return.")
+                .withHint("To reboot them one at a time, run this command without -refresh=false: skep apply" + targets));
     }
 
-    /** A manager that an earlier run left locked is missed until it is unlocked. */
+    /**
+     * Unlocks managers that an earlier run left locked before any engine changes, so that they count toward the quorum.
+     */
     private static void unlockFirst(StepGraph graph, PlannedQuorum now, List<Stretch> engines) {
         List<Stretch> locked = Ordering.stretches(
                 graph,
@@ -143,7 +153,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
         Ordering.order(graph, locked, engines);
     }
 
-    /** The managers while an engine is changed: some have gone by then, and some are unlocked. */
+    /** Returns the managers at the time of an engine change, after the removals and unlocks that precede it. */
     private static PlannedQuorum during(StepGraph graph, PlannedQuorum majority, List<Stretch> removals, Stretch engine) {
         TreeSet<Address> gone = new TreeSet<>();
         removals.stream()
@@ -153,8 +163,8 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     /**
-     * From what is noted before its node is drained to the check; an engine that restarts in an autolocked swarm is there again once its manager is
-     * unlocked.
+     * Extends an engine's steps to the whole outage, from the snapshot before the drain to the check after the upgrade.
+     * In an autolocked swarm, the outage lasts until the manager is unlocked.
      */
     private static Stretch whole(StepGraph graph, List<Node> engine) {
         List<Node> node = graph.steps(engine.getFirst().step().address().as("node"));
@@ -169,7 +179,10 @@ public final class OneManagerEngineAtATime implements OrderRule {
         return new Stretch(first, last);
     }
 
-    /** The manager that a swarm began on leads it mostly: it comes last, so that the others choose a leader once. */
+    /**
+     * Returns whether the swarm was initialized on this manager. That manager is usually the leader, so it restarts
+     * last and the others elect a leader only once.
+     */
     private static boolean beganSwarm(PlanContext planned, Stretch engine) {
         return Cluster.begunOn(planned).equals(Optional.of(node(engine).as("host")));
     }
@@ -182,7 +195,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
         return majority.managers().contains(node) && !majority.spares(node);
     }
 
-    /** Whether the managers keep a majority while the engine of one of them restarts. */
+    /** Returns a diagnostic if the swarm loses its quorum while the engine of the given manager restarts. */
     private static Optional<Diagnostic> judged(PlanContext planned, PlannedQuorum majority, Address node) {
         if (!missed(majority, node)) {
             return Optional.empty();
@@ -191,22 +204,19 @@ public final class OneManagerEngineAtATime implements OrderRule {
                 majority.managers().size() == 1
                         ? alone(planned, node)
                         : Diagnostic.error(
-                                        "The swarm would lose its majority",
-                                        "The engine of " + node.label() + " is to be changed, and of the "
-                                                + majority.managers().size() + " managers only " + majority.others(node)
-                                                + " others answer.")
-                                .withHint("Bring the other managers back, or add one, first."));
+                                        "The swarm would lose its quorum",
+                                        "This plan changes the engine on " + node.label() + ", and only " + majority.others(node) + " of " + majority.managers().size() + " managers would remain reachable.")
+                                .withHint("Bring the other managers back online or add a manager first."));
     }
 
     private static Diagnostic alone(PlanContext planned, Address node) {
         return Diagnostic.warning(
                         "The only manager's engine may restart",
-                        "While the engine of " + node.label() + " restarts nobody manages the swarm.")
+                        "The swarm has no manager while the engine on " + node.label() + " restarts.")
                 .withHint(
                         Autolock.isOn(planned)
-                                ? "It comes back locked: apply does not touch it unless " + Autolock.VARIABLE
-                                        + " holds what docker swarm unlock-key -q prints there."
-                                : "Three managers would go on.");
+                                ? "The manager will be locked after the restart. skep does not change its engine unless " + Autolock.VARIABLE + " is set to the output of `docker swarm unlock-key -q` on that host."
+                                : "Use three managers to keep the swarm available during a restart.");
     }
 
     private static boolean isManager(PlanContext planned, Address node) {
@@ -217,7 +227,7 @@ public final class OneManagerEngineAtATime implements OrderRule {
     }
 
     private static boolean managersChange(StepGraph graph, PlanContext planned, Address changed) {
-        // One whose node is made anew has left the managers by then.
+        // A manager whose node is replaced has already been demoted when its engine changes.
         return !(planned.change(changed.as("node")) instanceof Change.Replace)
                 && (changed.kind().equals("host")
                         ? Ordering.startsAgain(graph, planned, changed)

@@ -27,15 +27,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** What the rules share: stretches of a graph and edges between them. */
+/** Finds ranges of steps in a step graph and adds dependencies between them, on behalf of the ordering rules. */
 final class Ordering {
 
     private Ordering() {}
 
-    /** The steps of one resource that belong together, from the first to the last. */
+    /** A range of related steps of one resource, from the first to the last. */
     record Stretch(Node first, Node last) {}
 
-    /** {@code later} begins after {@code earlier}, unless the graph says the opposite already. */
+    /** Makes {@code later} depend on {@code earlier}, unless the graph already orders them the other way. */
     static void order(StepGraph graph, Node earlier, Node later) {
         if (!earlier.equals(later) && !graph.comesAfter(/* later= */ earlier, /* earlier= */ later)) {
             graph.after(later, earlier);
@@ -43,8 +43,8 @@ final class Ordering {
     }
 
     /**
-     * Each stretch begins after those before it have ended. Every pair is seen to: one that must come earlier than its place, as a canary does, is
-     * no link between its neighbours.
+     * Makes each range start after all preceding ranges have ended. Every pair is ordered, not only neighbors, because
+     * a range that must run ahead of its position, such as a canary, does not link its neighbors.
      */
     static void chain(StepGraph graph, List<Stretch> stretches) {
         for (int index = 1; index < stretches.size(); index++) {
@@ -57,7 +57,7 @@ final class Ordering {
         }
     }
 
-    /** Every later stretch begins after all earlier ones have ended. */
+    /** Makes every later range start after all earlier ranges have ended. */
     static void order(StepGraph graph, List<Stretch> earlier, List<Stretch> later) {
         for (Stretch before : earlier) {
             for (Stretch after : later) {
@@ -66,17 +66,20 @@ final class Ordering {
         }
     }
 
-    /** For each node that is set up, the steps that join, promote and set it, and what follows its join. */
+    /**
+     * Returns, for each matching node, the range of steps that join, promote and configure it, including those that
+     * follow a join.
+     */
     static List<Stretch> additions(StepGraph graph, Predicate<Address> which) {
         return stretches(graph, which, Ordering::adds);
     }
 
-    /** For each node that is removed or demoted, the steps that do so. */
+    /** Returns, for each matching node, the range of steps that remove or demote it. */
     static List<Stretch> removals(StepGraph graph, Predicate<Address> which) {
         return stretches(graph, which, Ordering::takes);
     }
 
-    /** The steps of a kind of resource that are of one sort, as one stretch each resource. */
+    /** Returns, for each resource of the given kind, the range of its steps that match the filter. */
     static List<Stretch> stretches(StepGraph graph, String kind, Predicate<Step> sort) {
         SortedMap<Address, Stretch> stretches = new TreeMap<>();
         for (Node node : graph.steps()) {
@@ -88,7 +91,7 @@ final class Ordering {
         return List.copyOf(stretches.values());
     }
 
-    /** The addresses among these that have a step of a class. */
+    /** Returns the addresses of the resources that have a step of the given type. */
     static SortedSet<Address> having(StepGraph graph, Class<? extends Step> act) {
         TreeSet<Address> addresses = new TreeSet<>();
         graph.steps().stream()
@@ -97,7 +100,7 @@ final class Ordering {
         return addresses;
     }
 
-    /** The nodes that become managers, or join as such. */
+    /** Returns the nodes that are promoted to manager or join as managers. */
     static Set<Address> coming(StepGraph graph) {
         TreeSet<Address> coming = new TreeSet<>();
         for (Node node : graph.steps()) {
@@ -114,7 +117,10 @@ final class Ordering {
         return coming;
     }
 
-    /** The nodes that are taken out of the swarm, and those that never came where something is left of them. */
+    /**
+     * Returns the nodes that are removed from the swarm, including those whose failed join is cleaned up without a new
+     * join.
+     */
     static SortedSet<Address> leaving(StepGraph graph) {
         SortedSet<Address> leaving = having(graph, RemoveBrokenJoin.class);
         leaving.removeAll(having(graph, JoinNode.class));
@@ -123,8 +129,9 @@ final class Ordering {
     }
 
     /**
-     * Whether a host that runs is started again: the act that then waits for it is known by the name that saved plans have for it. One that was not
-     * ready is waited for too, and missed by nobody.
+     * Returns whether the plan reboots a running host. The step that waits for the host is recognized by the name that
+     * it has in saved plans. A host that was not ready has that step too, but does not count because it was not in
+     * service.
      */
     static boolean startsAgain(StepGraph graph, PlanContext planned, Address host) {
         return planned.change(host) instanceof Change.Update update
@@ -132,7 +139,10 @@ final class Ordering {
                 && graph.steps(host).stream().anyMatch(step -> step.id().endsWith("ReachHost"));
     }
 
-    /** Whether the engine of a node goes and nobody drains and checks that: the plan leaves the node out, or was made without a look. */
+    /**
+     * Returns whether a node's engine goes down without being drained and checked. This happens if the plan excludes
+     * the node or was created without a refresh.
+     */
     static boolean goesUnwatched(StepGraph graph, PlanContext planned, Address node) {
         boolean goes = EngineOutage.comes(planned, node) || startsAgain(graph, planned, node.as("host"));
         boolean stays = planned.change(node) instanceof Change.NoOp || planned.change(node) instanceof Change.Update;

@@ -15,14 +15,17 @@ import tools.jackson.databind.node.ObjectNode;
 final class PlannedNodes {
     private PlannedNodes() {}
 
-    /** Those of the nodes that the constraints may allow. */
+    /** Returns those of the given nodes that may satisfy the constraints. */
     static List<Address> allowed(PlanContext planned, Placement placing, Collection<Address> nodes) {
         return nodes.stream()
                 .filter(node -> placing.mayAllow(document(planned, node)))
                 .toList();
     }
 
-    /** What a plan knows of a node, in the form of the Engine API. Observed values come first, then those of the topology. */
+    /**
+     * Returns what the plan knows about a node, in the format of the Engine API. Observed values take precedence over
+     * those in the topology.
+     */
     private static ObjectNode document(PlanContext planned, Address node) {
         Entries settings = settings(planned, node);
         Entries outputs = planned.seen(node) instanceof Observed.Present present ? present.outputs() : Entries.NONE;

@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The managers of the swarm at some point of a plan.
+ * The managers of the swarm at some point in a plan.
  *
- * @param managers all of them
- * @param answering those that answer
+ * @param managers all managers
+ * @param answering the managers that are reachable
  */
 record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
 
-    /** As they were seen: the wanted ones, and those that the plan takes away. */
+    /** Returns the observed managers, both those in the topology and those that the plan removes. */
     static PlannedQuorum seen(StepGraph graph, PlanContext planned) {
         TreeSet<Address> managers = new TreeSet<>(planned.wanted("node"));
         managers.addAll(Ordering.having(graph, DemoteNode.class));
@@ -33,7 +33,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
         return new PlannedQuorum(managers, answering);
     }
 
-    /** Whether a node that was seen answers, as the one that the swarm knows. */
+    /** Returns whether a node was observed to be reachable, unlocked and still the member that the swarm knows. */
     static boolean answers(PlanContext planned, Address node) {
         return planned.seen(node.as("host")) instanceof Observed.Present
                 && planned.seen(node) instanceof Observed.Present seen
@@ -41,7 +41,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
                 && !Values.boolOf(seen.values(), "locked").equals(Optional.of(true));
     }
 
-    /** The same when these have come. */
+    /** Returns the quorum after the given managers are added. */
     PlannedQuorum with(Set<Address> coming) {
         TreeSet<Address> all = new TreeSet<>(managers);
         all.addAll(coming);
@@ -50,7 +50,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
         return new PlannedQuorum(all, more);
     }
 
-    /** The same when these have gone. */
+    /** Returns the quorum after the given managers are removed. */
     PlannedQuorum without(Set<Address> gone) {
         TreeSet<Address> fewer = new TreeSet<>(managers);
         fewer.removeAll(gone);
@@ -59,7 +59,7 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
         return new PlannedQuorum(fewer, less);
     }
 
-    /** The same when a step begins: managers that are unlocked before it answer by then. */
+    /** Returns the quorum at the start of a step. Managers that are unlocked before that step count as reachable. */
     PlannedQuorum at(StepGraph graph, Node step) {
         TreeSet<Address> unlocked = new TreeSet<>(managers);
         unlocked.removeIf(manager -> graph.steps(manager).stream()
@@ -67,12 +67,12 @@ record PlannedQuorum(Set<Address> managers, Set<Address> answering) {
         return with(unlocked);
     }
 
-    /** How many answer beside one of them. */
+    /** Returns the number of reachable managers other than the given one. */
     long others(Address node) {
         return answering.stream().filter(each -> !each.equals(node)).count();
     }
 
-    /** Whether there is a majority while one of them is away. */
+    /** Returns whether the swarm keeps its quorum while the given manager is down. */
     boolean spares(Address node) {
         return others(node) > managers.size() / 2;
     }

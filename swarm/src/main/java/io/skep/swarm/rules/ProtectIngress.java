@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** The network of the routing mesh changes only while no service publishes through it: before they come, after they are gone. */
+/**
+ * Allows the ingress network to change only while no service publishes ports through it. The network is created before
+ * such services are, and is changed only after services have been removed.
+ */
 public final class ProtectIngress implements OrderRule {
 
     @Override
@@ -91,10 +94,8 @@ public final class ProtectIngress implements OrderRule {
     private static Diagnostic refusal(Address network, Address service) {
         return Diagnostic.error(
                         "The routing mesh is in use",
-                        network
-                                + " carries the routing mesh and can be changed only while no service publishes through it; "
-                                + service + " does.")
+                        network + " is the ingress network and cannot be changed while " + service + " publishes ports through it.")
                 .withHint(
-                        "Take its ports out (or write mode = \"host\") and apply; then change the network and put them back.");
+                        "Remove the service's ports or set mode = \"host\" on them, and apply. Then change the network and restore the ports.");
     }
 }

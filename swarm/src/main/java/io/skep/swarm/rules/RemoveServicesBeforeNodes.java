@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What goes, goes from the top: services, networks, volumes, secrets and configs before nodes, so that no task is moved in vain; and where the whole
- * swarm ends, workers before managers.
+ * Removes services, networks, volumes, secrets and configs before nodes, so that no task is rescheduled needlessly. If
+ * the whole swarm is destroyed, workers are removed before managers.
  */
 public final class RemoveServicesBeforeNodes implements OrderRule {
 
@@ -69,7 +69,7 @@ public final class RemoveServicesBeforeNodes implements OrderRule {
                 || act instanceof RemoveDeposedContent;
     }
 
-    /** The swarm itself ends after all that was in it, while hosts that go still have their engines. */
+    /** Dissolves the swarm after everything in it is removed, but before the hosts and their engines are destroyed. */
     private static void endSwarm(StepGraph graph, PlanContext planned, List<Stretch> nodes) {
         for (Node end : graph.steps(Cluster.ADDRESS)) {
             if (!(end.step() instanceof DissolveSwarm)) {

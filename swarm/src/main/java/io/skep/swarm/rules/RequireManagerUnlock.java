@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * No manager of an autolocked swarm is restarted by a plan that does not unlock it afterwards, because it leaves the node out or could not look at it:
- * when the last one is locked nobody can tell the key.
+ * Rejects a plan that restarts a manager of an autolocked swarm without unlocking it afterward. This happens if the
+ * plan excludes the node or could not refresh it. Once the last manager is locked, the unlock key can no longer be
+ * retrieved.
  */
 public final class RequireManagerUnlock implements OrderRule {
 
@@ -42,9 +43,8 @@ public final class RequireManagerUnlock implements OrderRule {
                 .filter(node -> !seenTo.contains(node) && restarts(graph, planned, node) && mayManage(planned, node))
                 .map(node -> Diagnostic.error(
                                 "A manager would stay locked",
-                                "The engine of " + node.label() + " is to start again under autolock, and this"
-                                        + " plan leaves out its node or could not look at it.")
-                        .withHint("Run plan again once it answers; with -target, add: -target='" + node + "'"))
+                                "This plan restarts the engine on " + node.label() + " with autolock enabled. It cannot unlock the manager" + " afterward, because the node is excluded from the plan or could not be refreshed.")
+                        .withHint("Run `skep plan` again once the node is reachable. If you use -target, add -target='" + node + "'."))
                 .toList();
     }
 

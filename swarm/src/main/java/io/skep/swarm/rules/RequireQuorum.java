@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * While a majority of the managers' hosts is gone, or would be made anew, and another is left, nothing ordinary is done: what the others were would be made
- * anew beside a swarm that can take nothing up.
+ * Rejects a plan if so many manager hosts are missing or being replaced that the remaining managers have no quorum.
+ * Applying it would recreate the lost hosts next to a swarm that cannot accept new nodes. The rule does not apply if no
+ * manager remains.
  */
 public final class RequireQuorum implements OrderRule {
 
@@ -46,10 +47,8 @@ public final class RequireQuorum implements OrderRule {
             return List.of();
         }
         return List.of(Diagnostic.error(
-                        "The swarm has lost its majority",
-                        "Of its " + managers.size() + " managers " + gone.size() + " are gone with their hosts ("
-                                + gone.stream().map(ObjectNames::shown).collect(Collectors.joining(", "))
-                                + "): those that are left can change nothing.")
-                .withHint("To go on from one that is left, type: skep swarm recover"));
+                        "The swarm has lost its quorum",
+                        "The hosts of " + gone.size() + " of " + managers.size() + " managers are missing or being replaced (" + gone.stream().map(ObjectNames::shown).collect(Collectors.joining(", ")) + "). The remaining managers cannot change the swarm.")
+                .withHint("Run `skep swarm recover` to recover the swarm from a remaining manager."));
     }
 }

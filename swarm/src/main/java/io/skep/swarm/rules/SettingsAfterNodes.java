@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The swarm's own settings change once the nodes that were away are back: a new root certificate waits for every node, and a locked manager needs the
- * key that there was. Nodes that come meet the new settings, but for those that the majority needs before that. Asked after the rules about managers,
- * whose order it never contradicts.
+ * Updates the swarm's settings only after unavailable nodes have returned. A root CA rotation waits for every node, and
+ * a locked manager needs the previous unlock key. New nodes join after the update, except for managers that the quorum
+ * needs earlier.
+ *
+ * <p>This rule runs after the rules for managers and never contradicts their order.
  */
 public final class SettingsAfterNodes implements OrderRule {
 
@@ -38,7 +40,7 @@ public final class SettingsAfterNodes implements OrderRule {
         Set<Address> returning = Ordering.having(graph, CheckUpgraded.class);
         returning.addAll(Ordering.having(graph, UnlockNode.class));
         returning.forEach(node -> Ordering.order(graph, graph.steps(node).getLast(), update));
-        // Also where the plan leaves its node out: a manager must not go down while autolock is turned on.
+        // This also applies if the plan excludes the node: a manager must not go down while autolock is being enabled.
         planned.wanted("node").stream()
                 .filter(node -> !returning.contains(node) && Ordering.startsAgain(graph, planned, node.as("host")))
                 .forEach(

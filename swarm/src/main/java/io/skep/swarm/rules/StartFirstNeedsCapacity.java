@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warns of a start-first update that cannot begin, because every eligible node already runs as many tasks of the service as it may. */
+/**
+ * Warns about a start-first update that cannot start because every eligible node already runs the maximum number of the
+ * service's tasks.
+ */
 public final class StartFirstNeedsCapacity implements OrderRule {
-    /** Changes to these replace no task. */
+    /** The fields that can change without replacing any task. */
     private static final List<String> WITHOUT_NEW_TASKS = List.of("replicas", "labels", "update", "rollback", "wait");
 
     @Override
@@ -63,9 +66,9 @@ public final class StartFirstNeedsCapacity implements OrderRule {
         if (tasks == 0 || tasks < nodes * perNode) {
             return Optional.empty();
         }
-        String limit = hostPort ? "its port in host mode allows one task a node" : "max_per_node is " + perNode;
+        String limit = hostPort ? "its host-mode port allows only one task per node" : "max_per_node is " + perNode;
         return Optional.of(Diagnostic.warning(
-                        "A start-first update has no room for a new task",
+                        "A start-first update has no capacity for a new task",
                         planned.told(update.address()) + " needs " + tasks + " tasks on " + nodes
                                 + " eligible nodes, and " + limit + ". No new task can start before an old one stops.")
                 .withHint("Set update { order = \"stop-first\" }" + (global ? "." : ", or add a node.")));

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Every overlay has the addresses that what is planned takes: a swarm that runs out of them says so in a manager's log only, and its
- * tasks wait for ever.
+ * Checks that every overlay network has enough addresses for the planned services. A swarm that runs out of addresses
+ * reports this only in a manager's log, and its tasks stay pending forever.
  */
 public final class SubnetCapacity implements OrderRule {
 
@@ -56,7 +56,10 @@ public final class SubnetCapacity implements OrderRule {
         return said;
     }
 
-    /** Each node has an address in it. Of one that the topology does not name the size is only presumed, so that refuses nothing. */
+    /**
+     * Checks the ingress network, in which every node has an address. If the topology does not define that network, its
+     * size is only an assumption, so the result is at most a warning.
+     */
     private static Optional<Diagnostic> ofMesh(PlanContext planned, AddressDemand taken, long nodes) {
         Optional<Address> own = planned.wanted("network").stream()
                 .filter(network ->
@@ -68,7 +71,7 @@ public final class SubnetCapacity implements OrderRule {
         }
         return said(planned, "The routing mesh", new PlannedSubnets(false, List.of(), 0), taken, nodes)
                 .map(problem -> problem.withHint(
-                                "Write a network with ingress = true and a larger subnet, or publish ports with mode = \"host\".")
+                                "Define a network with ingress = true and a larger subnet, or publish ports with mode = \"host\".")
                         .asWarning());
     }
 
@@ -78,7 +81,7 @@ public final class SubnetCapacity implements OrderRule {
                 .orElse(USUAL_SIZE);
         boolean known = subnets.usable() > 0;
         if (!known && !subnets.all().isEmpty()) {
-            return Optional.empty(); // IPv6 has enough
+            return Optional.empty(); // An IPv6 subnet is always large enough.
         }
         long holds = known ? subnets.usable() : usable(size);
         long needed = taken.tasks() + taken.surge() + taken.virtual() + balancers + 1;
@@ -86,11 +89,11 @@ public final class SubnetCapacity implements OrderRule {
             return Optional.empty();
         }
         String sum =
-                "%d tasks, %d more while updates start new ones first, %d virtual addresses, %d load balancers (one a node), 1 gateway"
+                "%d tasks, %d extra tasks during start-first updates, %d virtual IPs, %d load balancers (one per node), 1 gateway"
                         .formatted(taken.tasks(), taken.surge(), taken.virtual(), balancers);
-        String what = known ? "its subnet " + subnets.shown() : "a subnet of /" + size + ", as the swarm chooses them,";
+        String what = known ? "its subnet " + subnets.shown() : "the /" + size + " subnet that the swarm allocates";
         String detail =
-                "%s takes %d addresses, and %s has %d for use: %s.".formatted(network, needed, what, holds, sum);
+                "%s needs %d addresses, and %s has %d usable addresses. Required: %s.".formatted(network, needed, what, holds, sum);
         Diagnostic problem = Diagnostic.error(needed >= holds ? "Subnet too small" : "Subnet nearly full", detail)
                 .withHint(hint(subnets, needed));
         return Optional.of(needed >= holds ? problem : problem.asWarning());
@@ -102,9 +105,9 @@ public final class SubnetCapacity implements OrderRule {
             prefix--;
         }
         String write = subnets.chosen()
-                ? "Write a subnet of /" + prefix + " or more"
-                : "Write a subnet of its own, of /" + prefix + " or more";
-        return write + ", or endpoint_mode = \"dnsrr\" where no virtual address is needed.";
+                ? "Use a subnet of /" + prefix + " or larger"
+                : "Set an explicit subnet of /" + prefix + " or larger";
+        return write + ", or set endpoint_mode = \"dnsrr\" on services that need no virtual IP.";
     }
 
     private static long usable(long prefix) {

@@ -9,7 +9,7 @@ import io.skep.swarm.node.membership.JoinNode;
 import io.skep.swarm.node.membership.RotateJoinTokens;
 import java.util.List;
 
-/** Join tokens are made anew once every node of the plan has joined with the old ones. */
+/** Rotates the join tokens only after every node in the plan has joined with the old ones. */
 public final class TokensAfterJoins implements OrderRule {
 
     @Override

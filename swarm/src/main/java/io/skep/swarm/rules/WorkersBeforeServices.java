@@ -13,8 +13,8 @@ import io.skep.swarm.service.UpdateService;
 import java.util.List;
 
 /**
- * Services and networks come once every node they could be on is there, with its labels. So do secrets and configs: a swarm without a recorded node may
- * still be given up.
+ * Creates and updates services, and creates networks, only after all nodes have joined and have their labels. Secrets
+ * and configs wait too, because a swarm that has no node in the state may still be abandoned.
  */
 public final class WorkersBeforeServices implements OrderRule {
 

@@ -1,4 +1,6 @@
-/** Promises about the order of steps on a cluster; pure. */
+/**
+ * Rules that order the steps of a swarm plan and report unsafe plans as errors or warnings. The rules perform no I/O.
+ */
 @NullMarked
 package io.skep.swarm.rules;
 

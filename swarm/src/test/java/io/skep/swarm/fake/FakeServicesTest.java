@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** The fake swarm forgets and refuses what moby's daemon/cluster/convert/container.go does. */
+/** Tests that the fake swarm drops and rejects the same options as moby's daemon/cluster/convert/container.go. */
 class FakeServicesTest {
 
     @Test
-    void of_a_mount_only_what_swarms_know_is_kept() {
+    void drops_mount_options_that_swarm_does_not_support() {
         assertThat(kept("{\"Type\":\"bind\",\"Target\":\"/a\",\"Consistency\":\"cached\",\"BindOptions\":"
                         + "{\"CreateMountpoint\":true,\"ReadOnlyNonRecursive\":true,\"ReadOnlyForceRecursive\":true}}"))
                 .isEqualTo("{\"Type\":\"bind\",\"Target\":\"/a\"}");
@@ -22,7 +22,7 @@ class FakeServicesTest {
     }
 
     @Test
-    void images_cannot_be_mounted_and_a_credential_spec_needs_its_config_handed_over() {
+    void rejects_image_mounts_and_credential_specs_without_a_runtime_config() {
         assertThat(refused("{\"Mounts\":[{\"Type\":\"image\"}]}")).contains("invalid MountType: \"image\"");
         assertThat(refused("{\"Mounts\":[{\"Type\":\"npipe\"}]}")).isEmpty();
         String credentials = "\"Privileges\":{\"CredentialSpec\":{\"Config\":\"c1\"}}";
@@ -37,7 +37,7 @@ class FakeServicesTest {
                 FakeServices.kept(spec("{\"Mounts\":[" + mount + "]}")).at("/TaskTemplate/ContainerSpec/Mounts/0"));
     }
 
-    /** The words of a refusal; empty where there is none. */
+    /** Returns the validation error message, or an empty string if the spec is valid. */
     private static String refused(String container) {
         Optional<FakeResponse> answer = FakeServices.refused(spec(container));
         return answer.map(refusal -> EngineJson.parse(refusal.body()).path("message").asString(""))

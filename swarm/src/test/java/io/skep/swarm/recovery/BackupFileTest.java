@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups as they are kept: whole, cut short, changed, of another key. */
+/** Tests reading backup files that are intact, truncated, tampered with, or encrypted with another key. */
 class BackupFileTest {
 
     private static final StateEncryption KEY = StateEncryption.with(new Passphrase("a passphrase for tests"));
@@ -33,7 +33,7 @@ class BackupFileTest {
     }
 
     @Test
-    void what_was_written_is_read_again_and_nothing_of_it_stands_in_clear() throws Exception {
+    void round_trips_a_backup_without_storing_plaintext() throws Exception {
         BackupFile backup = backup(whole());
         backup.write(file(), KEY);
 
@@ -47,7 +47,7 @@ class BackupFileTest {
     }
 
     @Test
-    void a_file_that_is_cut_short_at_any_record_is_refused() throws Exception {
+    void rejects_a_file_truncated_at_any_record() throws Exception {
         backup(whole()).write(file(), KEY);
         List<String> lines = Files.readAllLines(file());
         assertThat(lines).hasSizeGreaterThan(3);
@@ -57,12 +57,12 @@ class BackupFileTest {
             assertThatThrownBy(() -> BackupFile.read(file(), KEY))
                     .as("%d of %d lines", left, lines.size())
                     .isInstanceOf(UserError.class)
-                    .hasMessageContaining("cut short");
+                    .hasMessageContaining("truncated");
         }
     }
 
     @Test
-    void changed_or_exchanged_records_another_key_and_another_kind_of_file_are_refused() throws Exception {
+    void rejects_reordered_records_a_wrong_key_and_other_file_kinds() throws Exception {
         backup(whole()).write(file(), KEY);
         List<String> lines = Files.readAllLines(file());
 
@@ -72,11 +72,11 @@ class BackupFileTest {
         Files.write(file(), List.of(lines.get(0), lines.get(1), lines.get(3), lines.get(2)));
         assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("record 2");
         Files.write(file(), KEY.sealed(new EncryptionContext("state", "x", 1), "{}".getBytes(StandardCharsets.UTF_8)));
-        assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("no backup of a swarm but a state");
+        assertThatThrownBy(() -> BackupFile.read(file(), KEY)).hasMessageContaining("is not a swarm backup. It is a state file");
     }
 
     @Test
-    void a_file_that_is_missing_or_holds_anything_else_is_told_of_as_any_error_of_a_person() throws Exception {
+    void reports_a_missing_or_unrelated_file_as_a_user_error() throws Exception {
         assertThatThrownBy(() -> BackupFile.read(file(), KEY))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("shop.backup cannot be read");
@@ -84,21 +84,21 @@ class BackupFileTest {
         Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xfe, 10, (byte) 0xc0, 10});
         assertThatThrownBy(() -> BackupFile.read(binary, KEY))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("binary.backup is no backup");
+                .hasMessageContaining("binary.backup is not a swarm backup");
     }
 
     @Test
-    void a_backup_never_takes_the_place_of_a_file() throws Exception {
+    void never_overwrites_an_existing_file() throws Exception {
         BackupFile backup = backup(whole());
         backup.write(file(), KEY);
 
         assertThatThrownBy(() -> backup.write(file(), KEY))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("is there already");
+                .hasMessageContaining("already exists");
     }
 
     @Test
-    void an_archive_that_lacks_what_an_engine_starts_from_is_no_backup() throws Exception {
+    void rejects_an_archive_that_is_missing_a_required_file() throws Exception {
         for (String member : List.of(
                 "docker-state.json", "state.json", "certificates/swarm-node.key", "raft/wal-v3-encrypted/0-0.wal")) {
             whole();
@@ -108,7 +108,7 @@ class BackupFileTest {
     }
 
     @Test
-    void an_archive_that_ends_too_early_is_no_backup() throws Exception {
+    void rejects_a_truncated_archive() throws Exception {
         byte[] archive = whole();
         backup(archive).check("It");
         for (int length : List.of(0, 10, archive.length / 2, archive.length - 1)) {
@@ -137,7 +137,7 @@ class BackupFileTest {
                 archive);
     }
 
-    /** More than one record long. */
+    /** Creates a complete archive that spans more than one record. */
     private byte[] whole() throws IOException, InterruptedException {
         byte[] log = new byte[600_000];
         new Random(1).nextBytes(log);

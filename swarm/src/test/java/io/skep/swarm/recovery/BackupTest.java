@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A backup is taken of a manager that may be away, and a swarm goes on from one on another host. */
+/** Tests backing up a manager that the swarm can spare, and restoring the swarm on another host. */
 class BackupTest {
 
     private static final String ROOT = "/var/lib/docker";
@@ -38,7 +38,7 @@ class BackupTest {
     }
 
     @Test
-    void a_manager_that_does_not_lead_is_chosen_unless_one_is_asked_for() throws Exception {
+    void selects_a_non_leader_unless_a_manager_is_specified() throws Exception {
         Fleet fleet = three();
 
         BackupSource source = BackupSource.of(fleet.world, Optional.empty(), AT);
@@ -54,7 +54,7 @@ class BackupTest {
     }
 
     @Test
-    void its_engine_is_away_and_back_and_unlocked_where_the_swarm_is_autolocked() throws Exception {
+    void restarts_and_unlocks_the_manager_of_an_autolocked_swarm() throws Exception {
         Fleet fleet = three();
         new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE)
                 .to(Entries.NONE.with("autolock", Values.bool(true)));
@@ -75,7 +75,7 @@ class BackupTest {
     }
 
     @Test
-    void a_manager_without_which_there_is_no_majority_is_not_stopped_unless_told() throws Exception {
+    void does_not_stop_a_manager_needed_for_quorum_unless_allowed() throws Exception {
         Fleet fleet = three();
         String id =
                 Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
@@ -84,7 +84,7 @@ class BackupTest {
 
         assertThatThrownBy(() -> fleet.world.run(RecoveryOperations.backup(Fleet.node("b"), id, "now", false)))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("of 3 managers only 1 others answer");
+                .hasMessageContaining("only 1 of 3 managers would remain reachable");
         assertThat(fleet.engine("b").commands()).isEmpty();
         fleet.world.run(RecoveryOperations.backup(Fleet.node("b"), id, "now", true));
         assertThat(fleet.engine("b").commands())
@@ -92,7 +92,7 @@ class BackupTest {
     }
 
     @Test
-    void a_swarm_goes_on_from_a_backup_on_a_host_of_another_address() throws Exception {
+    void restores_a_swarm_on_a_host_with_a_different_address() throws Exception {
         Fleet fleet = three();
         String old =
                 Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
@@ -116,20 +116,20 @@ class BackupTest {
     }
 
     @Test
-    void what_was_restored_is_not_restored_again_once_it_is_done() throws Exception {
+    void rejects_a_second_restore_after_the_first_has_completed() throws Exception {
         Fleet fleet = three();
         Address host = restored(fleet);
 
-        assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "n", "sum")).hasMessageContaining("The swarm is there");
+        assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "n", "sum")).hasMessageContaining("The swarm is still running");
         assertThatThrownBy(() -> fleet.world.run(RecoveryOperations.restoration(state(), host, facts("node"), "later")))
                 .hasMessageContaining("n is in a swarm");
     }
 
     @Test
-    void a_swarm_on_a_host_of_which_no_node_is_recorded_is_seen_by_the_next_plan() throws Exception {
+    void next_plan_finds_a_restored_swarm_whose_node_is_not_in_the_state() throws Exception {
         Fleet fleet = three();
         Address host = restored(fleet);
-        // What an operation learns of a resource that is not recorded is not kept.
+        // An operation discards the outputs of a resource that is not in the state.
         fleet.world.forget(host.as("node"));
 
         assertThat(Managers.find(fleet.world))
@@ -145,7 +145,7 @@ class BackupTest {
     }
 
     @Test
-    void a_node_of_another_swarm_than_the_backups_is_not_forced() throws Exception {
+    void does_not_force_a_new_cluster_on_a_node_that_does_not_match_the_backup() throws Exception {
         Fleet fleet = three();
         String other =
                 Values.textOf(fleet.world.outputs(Fleet.node("c")), "node_id").orElseThrow();
@@ -177,7 +177,7 @@ class BackupTest {
     }
 
     @Test
-    void a_host_that_is_in_a_swarm_takes_no_backup_and_none_is_taken_while_the_swarm_answers() throws Exception {
+    void rejects_a_restore_on_a_swarm_member_or_while_the_swarm_is_reachable() throws Exception {
         Fleet fleet = three();
         Address host = Address.of("host", "a");
 
@@ -185,7 +185,7 @@ class BackupTest {
                 .hasMessageContaining("a is in a swarm");
         assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "a", "sum"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("The swarm is there");
+                .hasMessageContaining("The swarm is still running");
         assertThatThrownBy(() -> RestoreTarget.of(fleet.world, "x", "sum"))
                 .hasMessageContaining("skep apply -target='engine.x'");
     }

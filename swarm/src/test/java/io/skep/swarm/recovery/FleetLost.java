@@ -7,7 +7,7 @@ import io.skep.swarm.fake.FakeEngine;
 import io.skep.swarm.fake.FakeSwarm;
 import java.util.List;
 
-/** A fleet all of whose hosts vanished, and new hosts in their place. */
+/** Simulates the loss of all hosts of a fleet, and adds new hosts to replace them. */
 final class FleetLost {
 
     private final Fleet fleet;
@@ -33,7 +33,7 @@ final class FleetLost {
         return Address.of("host", name);
     }
 
-    /** Its engine starts as that node, once the backup is unpacked. */
+    /** Stubs the restore commands so that the engine starts as the given node once the backup is extracted. */
     void unpacks(String name, String stamp, String nodeId) {
         FakeEngine engine = fleet.engine(name);
         engine.answers(RaftCommands.unpack("/var/lib/docker", "sum", stamp), () -> {

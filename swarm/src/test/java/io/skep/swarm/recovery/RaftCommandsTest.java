@@ -15,14 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands as they are sent, and run by a shell in a folder that stands for a data root; systemctl is a stand-in that writes down what it is told. */
+/**
+ * Tests the command lines, and runs them in a shell against a temporary data root. {@code systemctl} is a stub that
+ * records its arguments.
+ */
 class RaftCommandsTest {
 
     @TempDir
     private Path root;
 
     @BeforeEach
-    void a_data_root_with_a_swarm() throws IOException {
+    void create_data_root() throws IOException {
         Files.createDirectories(root.resolve("swarm/raft"));
         Files.writeString(root.resolve("swarm/docker-state.json"), "{}");
         Files.createDirectories(root.resolve("bin"));
@@ -44,7 +47,7 @@ class RaftCommandsTest {
                         + " lease is not expired (remaining ticks: 3)",
                 "5c [logterm: 2, index: 40] sent MsgVote request to 1b at term 8"
             })
-    void the_position_is_the_engines_own_and_not_a_candidates(String last) throws Exception {
+    void reads_the_engines_own_position_and_not_the_candidates(String last) throws Exception {
         Files.writeString(root.resolve("journal"), """
                 time="2026-01-01T00:00:00Z" level=info msg="5c [logterm: 1, index: 30] sent MsgVote request to 1b at term 2"
                 time="2026-01-01T00:00:01Z" level=info msg="%s" module=raft node=5c
@@ -59,7 +62,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void each_is_what_is_meant_to_be_sent() {
+    void builds_the_expected_command_lines() {
         assertThat(RaftCommands.position().line())
                 .isEqualTo("journalctl -u docker -n 20000 --no-pager -o cat | grep -E 'logterm: [0-9]+, index:"
                         + " [0-9]+[^]]*\\] (sent|cast|ignored|rejected) Msg(Pre)?Vote' | tail -n 1");
@@ -82,7 +85,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void a_copy_is_kept_once() throws Exception {
+    void copy_does_not_overwrite_an_existing_copy() throws Exception {
         assertThat(run(RaftCommands.keep(root.toString(), "now"))).isZero();
         Files.writeString(root.resolve("swarm/docker-state.json"), "changed");
         assertThat(run(RaftCommands.keep(root.toString(), "now"))).isZero();
@@ -93,7 +96,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void packing_stops_the_engine_and_starts_it_again() throws Exception {
+    void pack_stops_and_restarts_the_engine() throws Exception {
         assertThat(run(RaftCommands.pack(root.toString()))).isZero();
 
         assertThat(told()).containsExactly("stop docker.socket docker.service", "start docker.service");
@@ -104,7 +107,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void the_engine_is_started_again_where_packing_fails() throws Exception {
+    void restarts_the_engine_if_packing_fails() throws Exception {
         run(new Command("rm -r " + root.resolve("swarm"), true, java.util.Optional.empty(), java.time.Duration.ZERO));
 
         assertThat(run(RaftCommands.pack(root.toString()))).isNotZero();
@@ -113,7 +116,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void unpacking_puts_it_in_the_place_of_what_was_there_once() throws Exception {
+    void unpack_replaces_the_swarm_directory_only_once() throws Exception {
         run(RaftCommands.pack(root.toString()));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
         Files.write(root.resolve("skep-restore.tar.gz"), archive);
@@ -133,7 +136,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void an_archive_that_arrived_damaged_is_not_unpacked() throws Exception {
+    void does_not_unpack_a_damaged_archive() throws Exception {
         Files.writeString(root.resolve("skep-restore.tar.gz"), "half of i");
 
         assertThat(run(RaftCommands.unpack(root.toString(), "a".repeat(64), "now")))
@@ -144,7 +147,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void a_mark_travels_in_no_archive_and_goes_with_the_end_of_the_restoration() throws Exception {
+    void restore_marker_is_excluded_from_archives_and_can_be_removed() throws Exception {
         String data = root.toString();
         Path mark = root.resolve("swarm/skep-restored-old");
         Files.writeString(mark, "");
@@ -161,7 +164,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void an_engine_that_does_not_start_again_is_no_success() throws Exception {
+    void fails_if_the_engine_does_not_restart() throws Exception {
         run(RaftCommands.pack(root.toString()));
         byte[] archive = Files.readAllBytes(root.resolve("skep-backup.tar.gz"));
         Files.write(root.resolve("skep-restore.tar.gz"), archive);
@@ -174,7 +177,7 @@ class RaftCommandsTest {
     }
 
     @Test
-    void an_archive_that_cannot_be_put_in_its_place_is_no_success_and_does_not_stay() throws Exception {
+    void fails_and_cleans_up_if_the_archive_cannot_be_moved_into_place() throws Exception {
         Files.createDirectories(root.resolve("skep-backup.tar.gz/in the way"));
 
         assertThat(run(RaftCommands.pack(root.toString()))).isNotZero();

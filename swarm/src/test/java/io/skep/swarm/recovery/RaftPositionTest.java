@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Which of two managers' raft logs goes further. */
+/** Tests which of two managers is found to have the more up-to-date Raft log. */
 class RaftPositionTest {
 
     private static final Address A = Address.of("host", "a");
     private static final Address B = Address.of("host", "b");
 
     @Test
-    void the_engines_log_tells_term_and_index_of_the_last_entry() {
+    void parses_term_and_index_from_the_engine_log() {
         assertThat(RaftPosition.told(vote(4, 1207, 5, 3))).hasValue(new RaftPosition(4, 1207));
         assertThat(RaftPosition.told("")).isEmpty();
         assertThat(List.of(new RaftPosition(4, 1207), new RaftPosition(4, 1208), new RaftPosition(5, 3)))
@@ -26,7 +26,7 @@ class RaftPositionTest {
     }
 
     @Test
-    void names_of_files_tell_at_least_where_they_begin() {
+    void derives_a_lower_bound_from_file_names() {
         String names = """
                 /var/lib/docker/swarm/raft/snap-v3-encrypted:
                 0000000000000003-0000000000002711.snap
@@ -42,7 +42,7 @@ class RaftPositionTest {
     }
 
     @Test
-    void the_one_whose_log_goes_furthest_is_chosen_and_each_is_told_of() throws Exception {
+    void selects_the_most_up_to_date_manager_and_describes_each() throws Exception {
         SurvivingManagers survivors = compared(vote(4, 900, 4, 950), vote(4, 950, 4, 900));
 
         assertThat(survivors.best()).isEqualTo(B);
@@ -52,12 +52,12 @@ class RaftPositionTest {
     }
 
     @Test
-    void where_nothing_is_to_be_seen_it_says_so() throws Exception {
-        assertThat(compared("", "").reasons()).contains("a: how far its log goes is not to be seen");
+    void reports_an_unknown_position() throws Exception {
+        assertThat(compared("", "").reasons()).contains("a: its log position is unknown");
     }
 
     @Test
-    void a_log_of_which_only_files_tell_is_chosen_where_it_goes_on_further_for_certain() throws Exception {
+    void selects_a_lower_bound_only_if_it_exceeds_the_exact_position() throws Exception {
         String told = vote(4, 900, 4, 950);
 
         assertThat(compared(told, "", "0000000000000001-0000000000000385.wal").best())
@@ -65,10 +65,10 @@ class RaftPositionTest {
         assertThat(compared(told, "", "0000000000000001-0000000000000384.wal").best())
                 .isEqualTo(A);
         assertThat(compared(told, "", "0000000000000001-0000000000000385.wal").reasons())
-                .contains("b: its log goes on at least to index 901");
+                .contains("b: its log reaches at least index 901");
     }
 
-    /** What an engine's log tells of a vote: its own position, then the candidate's. */
+    /** Returns an engine log line about a vote. It shows the engine's own position, then the candidate's. */
     private static String vote(int term, int index, int otherTerm, int otherIndex) {
         return "time=\"2026-11-22T02:00:00Z\" level=info msg=\"5c3a1f0b [logterm: " + term + ", index: " + index
                 + ", vote: 0] rejected MsgVote from 1b9d04e2 [logterm: " + otherTerm + ", index: " + otherIndex

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two of three managers are lost: what is said, what is done, and how three come back. */
+/** Tests the messages, the recovery and the return to three managers after two of three managers are lost. */
 class RecoveryTest {
 
     private static final Address A = Address.of("host", "a");
@@ -54,7 +54,7 @@ class RecoveryTest {
     }
 
     @Test
-    void a_lost_majority_is_told_with_who_answers_who_does_not_and_what_to_type() throws Exception {
+    void reports_a_lost_quorum_with_each_managers_status_and_the_recovery_command() throws Exception {
         Fleet fleet = lost();
 
         assertThat(Managers.find(fleet.world)).isInstanceOfSatisfying(Managers.Found.Silent.class, silent -> {
@@ -75,7 +75,7 @@ class RecoveryTest {
     }
 
     @Test
-    void managers_that_all_answer_and_have_no_leader_are_no_disaster() {
+    void does_not_report_a_lost_quorum_during_a_leader_election() {
         LeaderlessSwarm choosing = new LeaderlessSwarm(new TreeSet<>(List.of(A, Address.of("host", "b"))), new TreeMap<>());
 
         assertThat(choosing.lost()).isFalse();
@@ -85,7 +85,7 @@ class RecoveryTest {
     }
 
     @Test
-    void the_best_manager_goes_on_alone_with_all_there_is_and_no_ghost_of_another_manager() throws Exception {
+    void keeps_the_cluster_on_the_best_manager_and_removes_the_other_managers() throws Exception {
         Fleet fleet = lost();
         String cluster = Values.textOf(fleet.world.outputs(Cluster.ADDRESS), "cluster_id")
                 .orElseThrow();
@@ -110,7 +110,7 @@ class RecoveryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
-    void broken_off_after_any_step_and_typed_again_it_comes_to_the_same(int done) throws Exception {
+    void gives_the_same_result_when_rerun_after_an_interruption_at_any_step(int done) throws Exception {
         Fleet fleet = lost();
         fleet.world.run(recovery(fleet).subList(0, done));
 
@@ -123,7 +123,7 @@ class RecoveryTest {
     }
 
     @Test
-    void what_is_left_of_a_broken_off_recovery_is_found() throws Exception {
+    void detects_an_interrupted_recovery() throws Exception {
         Fleet fleet = lost();
         fleet.world.run(recovery(fleet).subList(0, 2));
 
@@ -145,7 +145,7 @@ class RecoveryTest {
     }
 
     @Test
-    void a_manager_that_is_another_node_than_the_recorded_one_is_not_forced() throws Exception {
+    void does_not_force_a_new_cluster_if_the_node_id_differs_from_the_state() throws Exception {
         Fleet fleet = lost();
         List<Step> steps = recovery(fleet);
         String other =
@@ -160,7 +160,7 @@ class RecoveryTest {
     }
 
     @Test
-    void a_key_that_cannot_be_read_is_not_taken_for_one_that_is_not_encrypted() throws Exception {
+    void does_not_treat_an_unreadable_key_as_unencrypted() throws Exception {
         Fleet fleet = lost();
         fleet.engine("a")
                 .answers(
@@ -173,7 +173,7 @@ class RecoveryTest {
     }
 
     @Test
-    void lost_managers_that_come_back_empty_join_again_as_an_ordinary_plan_has_them() throws Exception {
+    void lost_managers_that_return_empty_rejoin_through_a_normal_plan() throws Exception {
         Fleet fleet = lost();
         fleet.world.run(recovery(fleet));
         for (String name : List.of("b", "c")) {
@@ -192,7 +192,7 @@ class RecoveryTest {
     }
 
     @Test
-    void nothing_is_forced_where_the_others_came_back_meanwhile() throws Exception {
+    void does_not_force_a_new_cluster_if_the_quorum_has_returned() throws Exception {
         Fleet fleet = lost();
         fleet.engine("b").wake();
 
@@ -203,7 +203,7 @@ class RecoveryTest {
     }
 
     @Test
-    void an_autolocked_manager_is_refused_before_anything_is_done_to_it() throws Exception {
+    void rejects_an_autolocked_manager_before_changing_it() throws Exception {
         Fleet fleet = lost();
         fleet.engine("a").answers(RaftCommands.locks("/var/lib/docker"), new CommandResult(0, "", ""));
         int before = fleet.engine("a").writes().size();
@@ -216,7 +216,7 @@ class RecoveryTest {
     }
 
     @Test
-    void a_raft_log_that_cannot_be_kept_ends_it_before_anything_else() throws Exception {
+    void stops_before_any_change_if_the_raft_log_cannot_be_copied() throws Exception {
         Fleet fleet = lost();
         fleet.engine("a")
                 .answers(RaftCommands.keep("/var/lib/docker", STAMP), new CommandResult(1, "", "cp: No space left on device"));

@@ -18,7 +18,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A manager that was restored on a host of another address tells the old one, until others join. */
+/**
+ * Tests a manager that was restored on a host with a different address. It advertises the old address until other nodes
+ * join.
+ */
 class RestoredElsewhereTest {
 
     private static final Address RESTORED = Fleet.node("n");
@@ -27,7 +30,7 @@ class RestoredElsewhereTest {
     private FleetLost lost;
 
     @BeforeEach
-    void b_is_restored_on_n() throws Exception {
+    void restore_b_on_n() throws Exception {
         fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         String id =
                 Values.textOf(fleet.world.outputs(Fleet.node("b")), "node_id").orElseThrow();
@@ -84,7 +87,7 @@ class RestoredElsewhereTest {
     }
 
     @Test
-    void others_join_it_around_the_former_address_and_it_becomes_a_manager_anew() throws Exception {
+    void nodes_join_through_a_redirect_and_the_restored_manager_gets_its_new_address() throws Exception {
         FakePlanContext planned = planned("manager", "manager");
         assertThat(raft()).containsExactly("10.0.0.11:2377");
 
@@ -97,7 +100,7 @@ class RestoredElsewhereTest {
     }
 
     @Test
-    void a_worker_stands_in_for_the_only_manager() throws Exception {
+    void a_worker_temporarily_replaces_the_only_manager() throws Exception {
         FakePlanContext planned = planned("worker", "worker");
 
         fleet.world.run(joining(planned));
@@ -108,7 +111,7 @@ class RestoredElsewhereTest {
     }
 
     @Test
-    void broken_off_after_the_join_it_is_done_by_the_next() throws Exception {
+    void next_run_completes_the_address_renewal_after_an_interruption() throws Exception {
         FakePlanContext planned = planned("manager", "manager");
         fleet.world.run(joining(planned).subList(0, 2));
         assertThat(raft()).contains("10.0.0.11:2377", "10.9.0.2:2377");
@@ -123,7 +126,7 @@ class RestoredElsewhereTest {
     }
 
     @Test
-    void the_first_manager_that_joins_stands_in_and_nobody_where_all_tell_their_own() throws Exception {
+    void renews_addresses_through_the_first_joining_manager_and_only_if_one_is_stale() throws Exception {
         FakePlanContext planned = planned("worker", "manager");
         assertThat(joining(planned))
                 .filteredOn(RenewAddresses.class::isInstance)

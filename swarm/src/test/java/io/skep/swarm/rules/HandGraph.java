@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A graph made by hand: the steps of one resource follow one another, as the planner lays them. */
+/**
+ * A step graph for tests. The steps of each resource run in sequence, as they do in a graph that the planner builds.
+ */
 final class HandGraph implements StepGraph {
 
     private final List<Node> nodes = new ArrayList<>();
@@ -42,12 +44,12 @@ final class HandGraph implements StepGraph {
         return found;
     }
 
-    /** Whether one step comes after another, both written {@code node.a:JoinNode}. */
+    /** Returns whether {@code later} depends on {@code earlier}. Both are step IDs such as {@code node.a:JoinNode}. */
     boolean ordered(String earlier, String later) {
         return comesAfter(named(later), named(earlier));
     }
 
-    /** An order in which one hand could do the steps: always the smallest id that is ready. */
+    /** Returns a sequential execution order that always picks the smallest step ID that is ready. */
     List<String> oneByOne() {
         List<String> order = new ArrayList<>();
         SortedSet<String> left = new TreeSet<>();
@@ -83,7 +85,7 @@ final class HandGraph implements StepGraph {
     @Override
     public void after(Node later, Node earlier) {
         if (later.equals(earlier) || comesAfter(/* later= */ earlier, /* earlier= */ later)) {
-            throw new IllegalStateException("a circle: " + later.id() + " after " + earlier.id());
+            throw new IllegalStateException("dependency cycle: " + later.id() + " after " + earlier.id());
         }
         before.computeIfAbsent(later, _ -> new HashSet<>()).add(earlier);
     }

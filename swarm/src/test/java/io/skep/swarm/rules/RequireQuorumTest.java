@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When hosts of managers are gone: which plans are refused. */
+/** Tests which plans are rejected when manager hosts are missing. */
 class RequireQuorumTest {
 
     private static final Observed SILENT = new Observed.Unreachable("no leader");
@@ -36,16 +36,16 @@ class RequireQuorumTest {
     }
 
     @Test
-    void nothing_ordinary_is_planned_while_two_of_three_are_gone() {
+    void rejects_a_plan_when_two_of_three_managers_are_lost() {
         assertThat(ruled(SILENT, Set.of("b", "c"))).singleElement().satisfies(error -> {
             assertThat(error.severity()).isEqualTo(Severity.ERROR);
-            assertThat(error.detail()).contains("Of its 3 managers 2 are gone with their hosts (b, c)");
+            assertThat(error.detail()).contains("The hosts of 2 of 3 managers are missing or being replaced (b, c)");
             assertThat(error.hint()).hasValueSatisfying(hint -> assertThat(hint).contains("skep swarm recover"));
         });
     }
 
     @Test
-    void one_that_is_gone_all_that_are_gone_and_a_swarm_that_answers_are_for_ordinary_plans() {
+    void allows_a_plan_when_one_or_all_managers_are_lost_or_the_swarm_is_reachable() {
         assertThat(ruled(SILENT, Set.of("b"))).isEmpty();
         assertThat(ruled(SILENT, Set.of("a", "b", "c"))).isEmpty();
         assertThat(ruled(new Observed.Present(Entries.NONE, Entries.NONE), Set.of("b", "c")))
@@ -53,7 +53,7 @@ class RequireQuorumTest {
     }
 
     @Test
-    void a_plan_without_steps_is_let_through() {
+    void allows_a_plan_without_steps() {
         FakePlanContext planned = new FakePlanContext().saw(Cluster.ADDRESS, SILENT);
         assertThat(new HandGraph().ruledBy(planned, new RequireQuorum())).isEmpty();
     }

@@ -37,7 +37,7 @@ class SubnetRulesTest {
         "'',          187, Subnet nearly full",
         "'',          400, Subnet too small"
     })
-    void a_subnet_is_counted_before_it_is_full(String subnet, long replicas, String summary) {
+    void warns_about_a_nearly_full_subnet_and_rejects_one_that_is_too_small(String subnet, long replicas, String summary) {
         FakePlanContext planned = planned(replicas).wants(FRONT, network(subnet));
 
         List<Diagnostic> said = new HandGraph().ruledBy(planned, new SubnetCapacity());
@@ -48,7 +48,7 @@ class SubnetRulesTest {
     }
 
     @Test
-    void the_message_does_the_sum_and_says_what_to_write() {
+    void message_itemizes_the_addresses_and_suggests_a_subnet_size() {
         FakePlanContext planned = planned(250).wants(FRONT, network("10.7.0.0/24"));
         Entries update = Entries.NONE.with("order", Values.text("start-first")).with("parallelism", Values.number(20));
         planned.wants(WEB, service(250).with("update", update));
@@ -57,27 +57,25 @@ class SubnetRulesTest {
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.detail())
-                            .isEqualTo("network.front takes 274 addresses, and its subnet 10.7.0.0/24 has 254 for use: "
-                                    + "250 tasks, 20 more while updates start new ones first, 1 virtual addresses, "
-                                    + "2 load balancers (one a node), 1 gateway.");
-                    assertThat(each.hint().orElseThrow()).startsWith("Write a subnet of /23 or more");
+                            .isEqualTo("network.front needs 274 addresses, and its subnet 10.7.0.0/24 has 254 usable addresses. " + "Required: 250 tasks, 20 extra tasks during start-first updates, 1 virtual IPs, " + "2 load balancers (one per node), 1 gateway.");
+                    assertThat(each.hint().orElseThrow()).startsWith("Use a subnet of /23 or larger");
                 });
     }
 
     @Test
-    void what_the_swarm_chose_and_what_it_will_choose_is_counted_too() {
+    void checks_subnets_that_the_swarm_allocates() {
         Entries swarm = Entries.NONE.with("subnet_size", Values.number(28));
         FakePlanContext planned = planned(13).wants(FRONT, network("")).wants(Cluster.ADDRESS, swarm);
         assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("a subnet of /28, as the swarm chooses them,"));
+                .satisfies(each -> assertThat(each.detail()).contains("the /28 subnet that the swarm allocates"));
 
         planned.saw(FRONT, new Observed.Present(network("10.0.1.0/24"), Entries.NONE));
         assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity())).isEmpty();
     }
 
     @Test
-    void one_task_a_node_and_no_virtual_address_take_what_they_take() {
+    void counts_one_task_per_node_and_no_virtual_ip_for_a_global_dnsrr_service() {
         Entries everywhere = Entries.NONE
                 .with("mode", Values.text("global"))
                 .with("endpoint_mode", Values.text("dnsrr"))
@@ -86,15 +84,15 @@ class SubnetRulesTest {
 
         assertThat(new HandGraph().ruledBy(planned, new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("takes 5 addresses", "has 6 for use: 2 tasks"));
+                .satisfies(each -> assertThat(each.detail()).contains("needs 5 addresses", "has 6 usable addresses. Required: 2 tasks"));
     }
 
     @Test
-    void a_range_counts_instead_of_its_subnet_and_several_pools_together() {
+    void counts_the_ip_range_instead_of_the_subnet_and_sums_multiple_pools() {
         Entries ranged = network("10.7.0.0/24").with("ip_range", Values.text("10.7.0.128/25"));
         assertThat(new HandGraph().ruledBy(planned(120).wants(FRONT, ranged), new SubnetCapacity()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).contains("has 127 for use"));
+                .satisfies(each -> assertThat(each.detail()).contains("has 127 usable addresses"));
         Entries two = network("")
                 .with(
                         "pool",
@@ -106,7 +104,7 @@ class SubnetRulesTest {
     }
 
     @Test
-    void networks_with_common_addresses_are_refused() {
+    void rejects_overlapping_subnets() {
         FakePlanContext planned = planned(1)
                 .wants(FRONT, network("10.7.0.0/16"))
                 .wants(BACK, network("10.7.3.0/24"))
@@ -120,7 +118,7 @@ class SubnetRulesTest {
     }
 
     @Test
-    void what_the_swarm_chose_for_one_is_not_free_for_another() {
+    void rejects_a_subnet_that_the_swarm_allocated_to_another_network() {
         FakePlanContext planned = planned(1).wants(FRONT, network("")).wants(BACK, network("10.0.1.0/24"));
         assertThat(new HandGraph().ruledBy(planned, new DistinctSubnets())).isEmpty();
 
@@ -129,7 +127,7 @@ class SubnetRulesTest {
     }
 
     @Test
-    void a_subnet_within_the_swarms_pool_is_warned_of() {
+    void warns_about_a_subnet_inside_the_default_address_pool() {
         Entries swarm = Entries.NONE.with("default_addr_pool", Values.texts(List.of("10.0.0.0/8")));
         FakePlanContext planned = planned(1).wants(FRONT, network("10.7.0.0/24")).wants(Cluster.ADDRESS, swarm);
 
@@ -142,7 +140,7 @@ class SubnetRulesTest {
     }
 
     @Test
-    void the_mesh_is_changed_before_services_publish_and_not_under_those_that_do() {
+    void creates_the_ingress_network_before_services_and_rejects_changes_while_in_use() {
         Entries mesh = network("").with("ingress", Values.bool(true));
         Entries published = service(1).with("port", new Items(List.of(Values.textEntries(Map.of("target", "80")))));
         Change.Create made = new Change.Create(FRONT, mesh, false);
@@ -162,7 +160,7 @@ class SubnetRulesTest {
         standing.saw(WEB, new Observed.Present(published, Entries.NONE));
         assertThat(graph.ruledBy(standing, new ProtectIngress()))
                 .singleElement()
-                .satisfies(each -> assertThat(each.detail()).endsWith("service.web does."));
+                .satisfies(each -> assertThat(each.detail()).endsWith("while service.web publishes ports through it."));
     }
 
     private static FakePlanContext planned(long replicas) {
