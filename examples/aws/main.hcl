@@ -13,7 +13,7 @@ variable "region" {
 
 variable "ssh_from" {
   type        = list(string)
-  description = "From where one may log in to the hosts; curl https://checkip.amazonaws.com tells your own address."
+  description = "CIDR ranges that may connect over SSH. curl https://checkip.amazonaws.com prints your address."
 }
 
 locals {

@@ -9,7 +9,7 @@ skep {
 
 variable "ssh_from" {
   type        = list(string)
-  description = "From where one may log in to the hosts; curl https://checkip.amazonaws.com tells your own address."
+  description = "CIDR ranges that may connect over SSH. curl https://checkip.amazonaws.com prints your address."
 }
 
 host "manager" {

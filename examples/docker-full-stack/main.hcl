@@ -1,8 +1,8 @@
 # One manager, three workers, one overlay, six services: the environment of a well-known talk on swarm mode
 # (Ron Kurr, "Docker Swarm", September 2016), as one topology.
 #
-#   ./skep -chdir=examples/docker-full-stack apply                                      hosts are made in the lab
-#   ./skep -chdir=examples/docker-full-stack apply -var driver=generic -var key=...     hosts that are there already
+#   ./skep -chdir=examples/docker-full-stack apply                                      lab containers
+#   ./skep -chdir=examples/docker-full-stack apply -var driver=generic -var key=...     existing hosts
 
 skep {
   name = "full-stack"
@@ -11,30 +11,30 @@ skep {
 variable "driver" {
   type        = string
   default     = "lab"
-  description = "Where the hosts come from: lab makes them, generic takes the ones at the addresses below."
+  description = "The driver: lab creates containers, and generic uses the existing hosts at the addresses below."
 
   validation {
     condition     = contains(["lab", "generic"], var.driver)
-    error_message = "The driver is lab or generic, not ${var.driver}."
+    error_message = "The driver must be lab or generic, not ${var.driver}."
   }
 }
 
 variable "key" {
   type        = string
   default     = null
-  description = "Generic hosts: the private key file that opens them."
+  description = "The SSH private key file for generic hosts."
 }
 
 variable "user" {
   type        = string
   default     = "vagrant"
-  description = "Generic hosts: whom to log in as."
+  description = "The SSH user for generic hosts."
 }
 
 variable "known_hosts" {
   type        = string
   default     = "~/.ssh/known_hosts"
-  description = "Generic hosts: where their host keys are known from."
+  description = "The known_hosts file for generic hosts."
 }
 
 variable "addresses" {
@@ -45,13 +45,13 @@ variable "addresses" {
     delta   = "10.10.10.40"
     echo    = "10.10.10.50"
   }
-  description = "Generic hosts: where they are."
+  description = "The addresses of generic hosts."
 }
 
 variable "ping" {
   type        = string
   default     = "localhost"
-  description = "What the hello services ping; the talk pings docker.com, which a closed network does not reach."
+  description = "The host that the hello services ping. The talk uses docker.com, which needs Internet access."
 }
 
 locals {
@@ -79,7 +79,7 @@ engine "stack" {
   preload        = [archive.small.file, archive.redis.file, archive.nginx.file]
 }
 
-# How each host is had, by driver; the one that var.driver names is taken.
+# Host settings for each driver. var.driver selects one.
 locals {
   drivers = { for name, address in var.addresses : name => {
     lab     = {}

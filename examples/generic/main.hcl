@@ -1,4 +1,4 @@
-# Machines that are there already and let you in over SSH become a swarm.
+# A swarm on existing machines that you can reach over SSH.
 #
 #   ./skep -chdir=examples/generic apply -var 'manager=10.0.0.10' -var 'workers={ bravo = "10.0.0.11" }'
 
@@ -19,19 +19,19 @@ variable "workers" {
 }
 
 variable "user" {
-  description = "Root, or one who may use sudo."
+  description = "The SSH user: root, or a user with sudo."
   type        = string
   default     = "root"
 }
 
 variable "key" {
-  description = "A private key file. Without it, the keys of the SSH agent."
+  description = "The SSH private key file. Default: the SSH agent's keys."
   type        = string
   default     = null
 }
 
 variable "known_hosts" {
-  description = "Where the keys of the machines are. Without it, ~/.ssh/known_hosts."
+  description = "The file with the machines' host keys. Default: ~/.ssh/known_hosts."
   type        = string
   default     = null
 }

@@ -12,7 +12,7 @@ variable "project" {
 }
 
 variable "ssh_from" {
-  description = "Addresses that may connect by SSH: yours"
+  description = "CIDR ranges that may connect over SSH"
   type        = list(string)
   default     = ["203.0.113.7/32"]
 }
@@ -65,6 +65,6 @@ service "web" {
 }
 
 output "manager" {
-  description = "Where the service and the swarm are reached"
+  description = "The address for reaching the service and the swarm"
   value       = host.manager[0].address
 }

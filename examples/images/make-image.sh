@@ -1,9 +1,9 @@
 #!/bin/sh
 # make-image.sh OUTPUT TAG[,TAG...] PACKAGE[,PACKAGE...] [COMMAND WORD...]
 #
-# Makes an image archive, as `docker load` reads it, out of Debian packages: no registry and no Docker Engine needed,
-# only apt-get, dpkg-deb and tar. The libraries that the packages depend on go in with them. Each TAG becomes an image of
-# its own, telling its tag in a label; all share one layer. The same packages give the same bytes.
+# Builds an image archive for `docker load` from Debian packages. It needs no registry and no Docker Engine,
+# only apt-get, dpkg-deb and tar. The libraries that the packages depend on are included. Each TAG becomes a separate
+# image with its tag in a label; all share one layer. The same packages give the same bytes.
 set -eu
 
 usage="usage: make-image.sh OUTPUT TAG[,TAG...] PACKAGE[,PACKAGE...] [COMMAND WORD...]"
@@ -24,10 +24,10 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir "$work/packages" "$work/root" "$work/image"
 
-# Where apt keeps no cache of its lists, as in containers, it would read them anew for each question.
+# Without a cache, as in containers, apt would parse its lists again for every query.
 cache="-o Dir::Cache::pkgcache=$work/pkgcache.bin"
 
-# The libraries among what a package depends on, directly or not, and the package itself.
+# A package and the libraries that it depends on, directly or indirectly.
 with_libraries() {
     echo "$1"
     apt-cache $cache depends --recurse --no-recommends --no-suggests --no-conflicts --no-breaks --no-replaces --no-enhances "$1" |
@@ -41,7 +41,7 @@ done
 wanted=$(for package in $packages; do with_libraries "$package"; done | sort -u)
 echo "getting $(echo "$wanted" | wc -l) packages for $tags"
 download() { (cd "$work/packages" && apt-get $cache download -q $wanted >"$work/log" 2>&1); }
-# Old lists name packages that are gone by now.
+# Stale lists may name packages that no longer exist.
 download || { [ "$(id -u)" -eq 0 ] && apt-get update -q >/dev/null && download; } || {
     cat "$work/log" >&2
     echo "make-image.sh: the packages cannot be had; as root, apt-get update may help" >&2

@@ -1,4 +1,4 @@
-# Two machines in a CloudStack cloud, which Apache jclouds asks, and a swarm on them.
+# A swarm of two CloudStack machines, created through Apache jclouds.
 #
 #   export CLOUDSTACK_ENDPOINT=... CLOUDSTACK_KEY=... CLOUDSTACK_SECRET=...
 #   ./skep -chdir=examples/jclouds apply
@@ -15,7 +15,7 @@ variable "image" {
 variable "security_group" {
   type        = string
   default     = "swarm"
-  description = "One that is there, and lets in SSH from you and the ports of a swarm among its members."
+  description = "An existing security group that allows SSH from your address and the swarm ports between its members."
 }
 
 host "manager" {

@@ -10,7 +10,7 @@ skep {
 variable "office" {
   type        = list(string)
   default     = ["198.51.100.7/32"]
-  description = "Addresses from which one may log in."
+  description = "CIDR ranges that may connect over SSH."
 }
 
 variable "image" {
@@ -21,7 +21,7 @@ variable "image" {
 variable "pool" {
   type        = string
   default     = "public"
-  description = "The network that floating addresses come from."
+  description = "The external network that provides floating IPs."
 }
 
 host "manager" {

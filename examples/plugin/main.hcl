@@ -1,4 +1,4 @@
-# Three machines made by a plugin of Docker Machine, here the one for Linode, and a swarm on them.
+# A swarm of three machines, created by the Docker Machine plugin for Linode.
 #
 #   export LINODE_TOKEN=...
 #   ./skep -chdir=examples/plugin apply

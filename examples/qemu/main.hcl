@@ -1,4 +1,4 @@
-# Two virtual machines of this machine's QEMU, an engine on each, one swarm, one service.
+# A swarm of two local QEMU virtual machines, with one service.
 #
 #   ./skep -chdir=examples/qemu apply
 

@@ -1,14 +1,14 @@
-# A shop on pools of workers: modules, typed variables, rules that plans must keep, and a test.
+# A shop on pools of workers: modules, typed variables, policies, and a test.
 #
 #   ./skep -chdir=examples/shop apply                                   in memory
-#   ./skep -chdir=examples/shop plan -var-file=production.skepvars       the large one
+#   ./skep -chdir=examples/shop plan -var-file=production.skepvars       production size
 
 skep {
   name = "shop"
 }
 
 locals {
-  # What the shop's containers speak, and where they listen for it.
+  # The port that the shop's containers listen on for each protocol.
   targets = { http = 80, https = 443 }
 
   size = sum([for pool in values(var.pools) : pool.hosts])
@@ -105,7 +105,7 @@ service "mail" {
 check "room" {
   assert {
     condition     = service.pages.replicas <= 20 * local.size
-    error_message = "More than 20 of the shop's pages on one host are slow: add hosts to var.pools."
+    error_message = "More than 20 replicas of pages per host are slow. Add hosts to var.pools."
   }
 }
 
@@ -114,16 +114,16 @@ policy "managers_stay" {
     for each in plan.resource_changes :
     each.type != "host" || !startswith(each.address, "module.managers.") || !contains(each.change.actions, "delete")
   ])
-  error_message = "This takes managers down. Take them one at a time, with a plan of their own."
+  error_message = "This plan removes managers. Remove them one at a time, in separate plans."
   enforcement   = "advisory"
 }
 
 output "managers" {
   value       = module.managers.addresses
-  description = "Where the swarm is reached."
+  description = "The address for reaching the swarm."
 }
 
 output "workers" {
   value       = { for name, pool in module.workers : name => pool.addresses }
-  description = "Where the workers are, by pool."
+  description = "The workers' addresses, by pool."
 }

@@ -5,7 +5,7 @@ variable "driver" {
 
   validation {
     condition     = contains(["simulated", "lab"], var.driver)
-    error_message = "The driver is simulated or lab, not ${var.driver}."
+    error_message = "The driver must be simulated or lab, not ${var.driver}."
   }
 }
 
@@ -15,7 +15,7 @@ variable "pools" {
     labels = optional(map(string), {})
     engine = optional(string, "28.5")
   }))
-  description = "The workers, in groups of equal hosts. Each host bears its pool's name as the label pool."
+  description = "Pools of identical workers. Each node has the label pool, set to its pool's name."
 
   default = {
     front = { hosts = 2 }
@@ -24,18 +24,18 @@ variable "pools" {
 
   validation {
     condition     = alltrue([for pool in values(var.pools) : pool.hosts >= 1])
-    error_message = "Each pool has at least one host; leave a pool out to have none."
+    error_message = "A pool needs at least one host. Omit the pool instead."
   }
 }
 
 variable "managers" {
   type        = number
   default     = 3
-  description = "An odd number, so that the majority survives as many losses as it can."
+  description = "The number of managers. An odd number gives the best fault tolerance."
 
   validation {
     condition     = var.managers % 2 == 1
-    error_message = "${var.managers} managers survive no more losses than ${var.managers - 1}. Take an odd number."
+    error_message = "${var.managers} managers tolerate no more failures than ${var.managers - 1}. Use an odd number."
   }
 }
 
@@ -46,19 +46,19 @@ variable "release" {
 
   validation {
     condition     = can(regex("^\\d+\\.\\d+$", var.release))
-    error_message = "Releases are called 1.27, not ${var.release}."
+    error_message = "A release must look like 1.27, not ${var.release}."
   }
 }
 
 variable "ports" {
   type        = map(number)
   default     = { http = 8080, https = 8443 }
-  description = "Where the shop answers, by what it speaks there."
+  description = "The published port for each protocol."
 }
 
 variable "mail_password" {
   type        = string
   sensitive   = true
   default     = null
-  description = "What the shop sends mail with. Give it as SKEP_VAR_mail_password; without one it sends none."
+  description = "The mail password. Set it with SKEP_VAR_mail_password. Without it, the shop sends no mail."
 }

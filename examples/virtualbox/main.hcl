@@ -1,4 +1,4 @@
-# Three virtual machines on this machine's VirtualBox, an engine on each, one swarm, one service.
+# A swarm of three local VirtualBox machines, with one service.
 #
 #   ./skep -chdir=examples/virtualbox apply
 

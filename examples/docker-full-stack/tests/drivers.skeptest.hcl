@@ -1,9 +1,9 @@
-# Both drivers give the same cluster, and no test touches a host of either: ./skep -chdir=examples/docker-full-stack test
+# Checks in memory that both drivers give the same cluster: ./skep -chdir=examples/docker-full-stack test
 
 run "lab" {
   assert {
     condition     = length(host.worker) == 3 && length(world.hosts) == 4
-    error_message = "One manager and three workers."
+    error_message = "Expected one manager and three workers."
   }
 }
 
@@ -17,7 +17,7 @@ run "generic" {
 
   assert {
     condition     = !plan.applyable
-    error_message = "The other driver changes nothing but where the hosts come from."
+    error_message = "Switching drivers must change only where the hosts come from."
   }
 }
 

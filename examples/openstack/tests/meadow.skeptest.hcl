@@ -1,9 +1,9 @@
-# What is promised to whoever changes the meadow: ./skep -chdir=examples/openstack test
+# Tests for this topology: ./skep -chdir=examples/openstack test
 
 run "all_there" {
   assert {
     condition     = length(world.hosts) == 3 && service.web.replicas == 2
-    error_message = "One manager, two workers and two pages are the usual meadow."
+    error_message = "Expected one manager, two workers and two replicas."
   }
 }
 
@@ -12,6 +12,6 @@ run "a_worker_is_lost" {
 
   assert {
     condition     = contains(world.hosts, "worker-1")
-    error_message = "An apply makes the worker anew."
+    error_message = "Apply must recreate the worker."
   }
 }

@@ -1,9 +1,9 @@
-# What the shop promises to whoever changes it: ./skep -chdir=examples/shop test
+# Tests for this topology: ./skep -chdir=examples/shop test
 
 run "small" {
   assert {
     condition     = length(world.hosts) == 6 && service.pages.replicas == 6
-    error_message = "Three managers, three workers and two pages on each worker are the usual shop."
+    error_message = "Expected three managers, three workers and two replicas of pages per worker."
   }
 
   assert {
@@ -21,7 +21,7 @@ run "another_release_changes_the_pages_only" {
 
   assert {
     condition     = [for each in plan.resource_changes : each.address if each.change.actions != ["no-op"]] == ["service.pages"]
-    error_message = "A release is an update of the pages."
+    error_message = "A new release must update the pages service."
   }
 }
 
@@ -30,7 +30,7 @@ run "a_worker_is_lost" {
 
   assert {
     condition     = contains(world.hosts, "front-1")
-    error_message = "An apply makes the worker anew."
+    error_message = "Apply must recreate the worker."
   }
 }
 

@@ -1,4 +1,4 @@
-# What happens to the cluster in a bad week: ./skep -chdir=examples/simulated test
+# Tests how the cluster recovers from failures: ./skep -chdir=examples/simulated test
 
 variables {
   workers = 4
@@ -7,12 +7,12 @@ variables {
 run "all_there" {
   assert {
     condition     = length(world.hosts) == 3 + var.workers
-    error_message = "Three managers and ${var.workers} workers were asked for, and there are ${length(world.hosts)} hosts."
+    error_message = "Expected three managers and ${var.workers} workers, but found ${length(world.hosts)} hosts."
   }
 
   assert {
     condition     = service.web.networks == [network.front.name]
-    error_message = "The web service is reached over the overlay."
+    error_message = "The web service must be on the overlay network."
   }
 }
 
@@ -25,7 +25,7 @@ run "a_worker_vanishes" {
 
   assert {
     condition     = [for c in plan.resource_changes : c.address if c.type == "host" && c.change.actions != ["no-op"]] == ["host.worker[2]"]
-    error_message = "One worker is made again, and no other host is touched."
+    error_message = "Apply must recreate one worker and change no other host."
   }
 }
 
@@ -68,6 +68,6 @@ run "then_there_is_nothing_to_do" {
 
   assert {
     condition     = !plan.applyable
-    error_message = "Something is left to do."
+    error_message = "Expected an empty plan."
   }
 }

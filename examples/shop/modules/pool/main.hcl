@@ -1,4 +1,4 @@
-# A number of equal hosts with an engine, members of the swarm in one role.
+# A pool of identical hosts, each with an engine and the same swarm role.
 
 variable "name" {
   type        = string
@@ -18,7 +18,7 @@ variable "role" {
 variable "labels" {
   type        = map(string)
   default     = {}
-  description = "Labels of the nodes, beside pool = NAME."
+  description = "Node labels, in addition to pool = NAME."
 }
 
 variable "engine_version" {
