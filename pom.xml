@@ -33,7 +33,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- docs/development.md explains the tags. -->
+    <!-- docs/development/README.md explains the tags. -->
     <tests.excluded>lab,plugins,slow,apk</tests.excluded>
     <!-- How many test classes of a module run at once. -->
     <tests.forks>1C</tests.forks>

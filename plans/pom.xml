@@ -56,7 +56,7 @@
 
   <build>
     <plugins>
-      <!-- The language alone, for who wants to read HCL and nothing else: docs/hcl-library.md. -->
+      <!-- The language alone, for who wants to read HCL and nothing else: docs/reference/hcl-library.md. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

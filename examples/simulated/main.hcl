@@ -1,4 +1,4 @@
-# A cluster that exists in memory only: see docs/simulated.md.
+# A cluster that exists in memory only: see docs/drivers/simulated.md.
 
 variable "workers" {
   type    = number

@@ -1,4 +1,4 @@
-# A stack from Compose files on a simulated swarm: see docs/stacks.md.
+# A stack from Compose files on a simulated swarm: see docs/guides/stacks.md.
 
 host "manager" {
   driver "simulated" {}

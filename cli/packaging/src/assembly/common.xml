@@ -48,6 +48,16 @@
         <include>CHANGELOG.md</include>
         <include>LICENSE</include>
         <include>docs/**</include>
+        <!-- Pages that the manual links to. DocumentationLinksTest checks that none is missing. -->
+        <include>CONTRIBUTING.md</include>
+        <include>bench/README.md</include>
+        <include>cli/README.md</include>
+        <include>drivers/README.md</include>
+        <include>plans/README.md</include>
+        <include>provision/README.md</include>
+        <include>swarm/README.md</include>
+        <include>examples/README.md</include>
+        <include>examples/*/README.md</include>
       </includes>
       <fileMode>0644</fileMode>
     </fileSet>

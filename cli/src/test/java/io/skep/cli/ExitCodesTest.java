@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every number that docs/exit-codes.md lists, brought about as a user would meet it; interruption is in {@link SignalsTest}. */
+/** Every number that docs/reference/exit-codes.md lists, brought about as a user would meet it; interruption is in {@link SignalsTest}. */
 class ExitCodesTest {
     private Playground here;
 
@@ -27,7 +27,7 @@ class ExitCodesTest {
 
     @Test
     void the_table_lists_every_code() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("..", "docs", "exit-codes.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("..", "docs", "reference", "exit-codes.md")).stream()
                 .filter(line -> line.matches("\\| \\d+ \\|.*"))
                 .map(line -> line.substring(1, line.indexOf('|', 1)).strip())
                 .toList();

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** docs/fields.md says of every field what the code says. {@code -Dskep.docs=write} writes it anew. */
+/** docs/reference/fields.md says of every field what the code says. {@code -Dskep.docs=write} writes it anew. */
 class FieldGuideTest {
 
     private static final String HEAD = """
             # Field reference
 
-            Generated from the schema that `skep explain BLOCK` prints. For the settings of a driver, see [its page](drivers.md) or run
+            Generated from the schema that `skep explain BLOCK` prints. For the settings of a driver, see [its page](../drivers.md) or run
             `skep explain host.driver.NAME`.
 
             - *Default* is the value when the field is omitted. If there is none, skep leaves an omitted field unmanaged.
@@ -29,13 +29,13 @@ class FieldGuideTest {
 
     @Test
     void the_guide_says_what_the_code_says() throws IOException {
-        Path guide = Path.of("..", "docs", "fields.md");
+        Path guide = Path.of("..", "docs", "reference", "fields.md");
         String told = told(Rooms.real().blocks());
         if ("write".equals(System.getProperty("skep.docs"))) {
             Files.writeString(guide, told);
         }
         assertThat(Files.readString(guide))
-                .as("docs/fields.md; regenerate it with -Dskep.docs=write")
+                .as("docs/reference/fields.md; regenerate it with -Dskep.docs=write")
                 .isEqualTo(told);
     }
 

@@ -70,7 +70,7 @@ class HelpTest {
 
         Generated from `skep COMMAND -help`. Every flag may be written with one dash or two, and `-chdir=DIR` before the command runs it in another directory.
         """, ""));
-        Path page = Path.of(System.getProperty("skep.home"), "docs", "cli.md");
+        Path page = Path.of(System.getProperty("skep.home"), "docs", "reference", "cli.md");
         if ("write".equals(System.getProperty("skep.docs"))) {
             Files.writeString(page, reference);
         }

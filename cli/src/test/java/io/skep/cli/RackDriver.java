@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The driver of docs/own-drivers.md: hosts are machines that stand in a rack. Each has a file with the line that {@code ssh-keyscan} prints of it, in
+ * The driver of docs/drivers/custom-drivers.md: hosts are machines that stand in a rack. Each has a file with the line that {@code ssh-keyscan} prints of it, in
  * the folder {@code free}, or in {@code taken} under the name of who has it.
  */
 public class RackDriver implements Driver {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The driver that docs/own-drivers.md shows keeps the contract; this is what such a test looks like. */
+/** The driver that docs/drivers/custom-drivers.md shows keeps the contract; this is what such a test looks like. */
 class RackDriverTest extends DriverContract {
 
     @BeforeEach

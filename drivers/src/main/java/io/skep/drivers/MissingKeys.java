@@ -58,7 +58,7 @@ public record MissingKeys(LocalPaths paths, boolean hasAgent) {
             }
         } else if (generated.isPresent() && remains(host, change)) {
             throw new UserError("Cannot log in to " + host.address() + ": " + GeneratedKeys.missing(generated.get())
-                    + ". Nothing was changed. If the key is lost, see docs/team.md.");
+                    + ". Nothing was changed. If the key is lost, see docs/guides/teams.md.");
         }
     }
 

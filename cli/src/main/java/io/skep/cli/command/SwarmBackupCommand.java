@@ -53,7 +53,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         Sealing sealing = work.keeping().sealing();
         if (!sealing.seals()) {
             throw new UserError("A backup holds the swarm's keys and secrets, so it is only written encrypted. Give a"
-                    + " passphrase with SKEP_STATE_PASSPHRASE, or a key in the topology: docs/state.md.");
+                    + " passphrase with SKEP_STATE_PASSPHRASE, or a key in the topology: docs/guides/state.md.");
         }
         if (out != null) {
             BackupFile.refuseExisting(work.skep().directory().resolve(out));
@@ -131,7 +131,8 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         operating.say("\nBackup of " + source.facts().cluster() + ", " + archive.length / 1024
                 + " kB, encrypted and read back: " + work.skep().seenFromShell(file));
         if (source.facts().autolocked()) {
-            operating.say("The swarm is autolocked, so skep swarm restore refuses this backup: docs/disasters.md.");
+            operating.say(
+                    "The swarm is autolocked, so skep swarm restore refuses this backup: docs/guides/disaster-recovery.md.");
         }
         return failed.orElse(ExitCode.SUCCESS);
     }

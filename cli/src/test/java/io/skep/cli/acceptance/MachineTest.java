@@ -36,7 +36,7 @@ class MachineTest {
             }
             """;
 
-    /** As docs/machine.md tells it. */
+    /** As docs/guides/docker-machine.md tells it. */
     private static final String TAKEN = """
             skep { name = "machine-shop" }
             locals { store = "STORE" }

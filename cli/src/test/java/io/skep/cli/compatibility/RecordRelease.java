@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * Records the build on the class path as a release. The argument is the release's directory, which must already hold
- * {@code commands.txt} and {@code fields.txt}. See docs/compatibility.md.
+ * {@code commands.txt} and {@code fields.txt}. See docs/reference/compatibility.md.
  */
 final class RecordRelease {
     /** Types that {@code java-api.txt} omits although the types in it cannot be used without them. */

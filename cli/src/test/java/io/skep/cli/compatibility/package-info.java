@@ -1,4 +1,4 @@
-/** Checks that what each release offered and stored keeps working. See docs/compatibility.md. */
+/** Checks that what each release offered and stored keeps working. See docs/reference/compatibility.md. */
 @NullMarked
 package io.skep.cli.compatibility;
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Settings that {@code hardening = "cis"} asks of an engine, as the CIS Docker Benchmark wants them. Only those that a swarm goes on with and that
- * need nothing else: docs/audit.md tells which are left out, and why.
+ * need nothing else: docs/guides/audit.md tells which are left out, and why.
  */
 public final class Hardening {
 

@@ -129,7 +129,8 @@ final class Transcript implements Connection {
     private Output played(String asked) {
         String next = recorded.isEmpty() ? "" : recorded.removeFirst();
         assertThat(asked)
-                .as("what is sent; where that is meant to change, record anew as docs/systems.md says")
+                .as(
+                        "what is sent; where that is meant to change, record anew as docs/reference/operating-systems.md says")
                 .isEqualTo(marked("$", part(next, "$")));
         return new Output(Integer.parseInt(part(next, "=").strip()), part(next, ">"), part(next, "!"));
     }

@@ -114,7 +114,7 @@ final class EngineFlags {
             if (GONE.contains(name)) {
                 throw MachineError.failed(
                         "--engine-opt " + option + ": engines since 23.0 do not start with " + name
-                                + ". Overlay networks need swarm mode now: leave the option out, and see docs/legacy-swarm.md.");
+                                + ". Overlay networks need swarm mode now: leave the option out, and see docs/guides/legacy-swarm.md.");
             }
             if (OURS.contains(name)) {
                 throw MachineError.failed("--engine-opt " + option

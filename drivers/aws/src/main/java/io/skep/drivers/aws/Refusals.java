@@ -60,7 +60,7 @@ final class Refusals {
             case "UnauthorizedOperation", "AccessDenied", "AccessDeniedException" ->
                 "The AWS credentials do not allow ec2:" + action + " in " + region
                         + ": add it to their IAM policy" + BESIDES.getOrDefault(action, "")
-                        + ". docs/aws.md has the whole policy";
+                        + ". docs/drivers/aws.md has the whole policy";
             case "AuthFailure", "InvalidClientTokenId", "SignatureDoesNotMatch", "UnrecognizedClientException" ->
                 "AWS does not accept the credentials (" + code + "); type: aws sts get-caller-identity";
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The policy in docs/aws.md is the least with which everything works. */
+/** The policy in docs/drivers/aws.md is the least with which everything works. */
 @Tag("lab")
 class LeastPolicyTest {
 
@@ -55,7 +55,7 @@ class LeastPolicyTest {
 
     /** The actions of all statements, each once. */
     private static List<String> allowed() throws IOException {
-        String guide = Files.readString(Path.of("..", "..", "docs", "aws.md"));
+        String guide = Files.readString(Path.of("..", "..", "docs", "drivers", "aws.md"));
         int start = guide.indexOf(BEGINNING) + BEGINNING.length();
         Value policy = JsonReading.value(guide.substring(start, guide.indexOf("```", start)));
         return Values.itemsOf((Entries) policy, "Statement").stream()

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/hcl-library.md work. */
+/** The examples of docs/reference/hcl-library.md work. */
 class GuideTest {
     record Host(@HclLabel String name, String image, List<Disk> disk) {}
 
@@ -23,7 +23,7 @@ class GuideTest {
     private final HclMapper mapper = new HclMapper();
 
     private static String guide() throws IOException {
-        return Files.readString(Path.of(System.getProperty("skep.home"), "docs", "hcl-library.md"));
+        return Files.readString(Path.of(System.getProperty("skep.home"), "docs", "reference", "hcl-library.md"));
     }
 
     @Test

@@ -49,8 +49,10 @@ class LanguageGuideTest {
 
     private static String guide() throws IOException {
         Path here = Path.of("").toAbsolutePath();
-        Path own = here.resolve("docs").resolve("language.md");
+        Path own = here.resolve("docs").resolve("reference").resolve("language.md");
         return Files.readString(
-                Files.exists(own) ? own : here.resolveSibling("docs").resolve("language.md"));
+                Files.exists(own)
+                        ? own
+                        : here.resolveSibling("docs").resolve("reference").resolve("language.md"));
     }
 }
