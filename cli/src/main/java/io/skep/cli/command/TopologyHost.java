@@ -1,7 +1,7 @@
 package io.skep.cli.command;
 
 import io.skep.cli.Skep;
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.host.MachineAccess;
 import io.skep.cli.machine.host.MachineLook;
 import io.skep.cli.machine.host.MachineState;

@@ -2,13 +2,13 @@ package io.skep.cli.machine;
 
 import io.skep.cli.command.Surroundings;
 import io.skep.cli.command.TopologyHost;
-import io.skep.cli.machine.host.HostDrivers;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.host.MachineContext;
 import io.skep.cli.machine.store.Machine;
-import io.skep.cli.machine.store.MachineStore;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,50 +29,15 @@ public record Call(
         Typed typed,
         List<String> whole,
         Surroundings around,
-        Optional<Path> topology) {
+        Optional<Path> topology)
+        implements MachineContext {
 
     /** The name that is meant where none is typed. */
     public static final String USUAL = "default";
 
-    /** Under which names a record keeps the paths of certificates, by their options. */
-    private static final Map<String, String> RECORDED = Map.of(
-            "tls-ca-cert", "CaCertPath",
-            "tls-ca-key", "CaPrivateKeyPath",
-            "tls-client-cert", "ClientCertPath",
-            "tls-client-key", "ClientKeyPath");
-
-    /** Where the machines are. */
-    public MachineStore store() {
-        return new MachineStore(storage(globals, around.environment()));
-    }
-
-    static Path storage(Typed globals, Map<String, String> environment) {
-        String asked = globals.text("storage-path");
-        return (asked.isEmpty() ? home(environment).resolve(".docker").resolve("machine") : Path.of(asked))
-                .toAbsolutePath()
-                .normalize();
-    }
-
-    /** The user's own folder. */
-    public Path home() {
-        return home(around.environment());
-    }
-
-    private static Path home(Map<String, String> environment) {
-        return Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-    }
-
-    /** Every driver there is. */
-    public HostDrivers drivers() {
-        return new HostDrivers(this);
-    }
-
-    public PrintWriter out() {
-        return around.out();
-    }
-
-    public PrintWriter err() {
-        return around.err();
+    @Override
+    public List<Flag> commandFlags() {
+        return command.flags();
     }
 
     /** The one machine that is meant: the one typed, else the one called default. */
@@ -120,19 +85,5 @@ public record Call(
     /** Shows the command's help. */
     public void help() {
         new MachineHelp(out(), program).of(command, command.flags());
-    }
-
-    /** A path of certificates: from the option, else the file of that name in the store. */
-    public Path certificate(String option, String file) {
-        String asked = globals.text(option);
-        return asked.isEmpty()
-                ? store().certificates().resolve(file)
-                : Path.of(asked).toAbsolutePath();
-    }
-
-    /** The same for a machine that is recorded, which keeps those that were told when it was made. */
-    public Path certificate(Machine machine, String option, String file) {
-        String kept = machine.text("HostOptions", "AuthOptions", RECORDED.getOrDefault(option, ""));
-        return kept.isEmpty() ? certificate(option, file) : Path.of(kept).toAbsolutePath();
     }
 }

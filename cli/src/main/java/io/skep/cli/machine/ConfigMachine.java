@@ -1,5 +1,7 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import java.nio.file.Path;
 import java.util.List;

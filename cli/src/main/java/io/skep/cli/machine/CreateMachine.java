@@ -1,8 +1,13 @@
 package io.skep.cli.machine;
 
-import io.skep.cli.machine.host.HostDriver;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.Installer;
 import io.skep.cli.machine.host.LegacySwarm;
+import io.skep.cli.machine.host.MachineLifecycle;
+import io.skep.cli.machine.host.Provisioning;
 import io.skep.cli.machine.store.Machine;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +71,7 @@ final class CreateMachine implements MachineCommand {
     }
 
     /** The driver that the words name: its own options are known only then. */
-    HostDriver driverOf(Call call) {
+    DriverMapping driverOf(Call call) {
         List<String> words = call.typed().words();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
@@ -87,8 +92,15 @@ final class CreateMachine implements MachineCommand {
     public void run(Call call) throws InterruptedException {
         Typed typed = call.typed();
         String name = name(call);
-        try (HostDriver driver = call.drivers().named(typed.text("driver"))) {
-            make(call, driver, name);
+        Machine machine;
+        boolean hasSsh;
+        try (DriverMapping mapping = call.drivers().named(typed.text("driver"))) {
+            machine = machine(call, name, mapping);
+            hasSsh = mapping.hasSsh();
+            createHost(call, mapping, machine);
+        }
+        if (hasSsh) {
+            provision(call, machine);
         }
         call.out()
                 .println(
@@ -96,21 +108,31 @@ final class CreateMachine implements MachineCommand {
                                 + call.program() + " env " + name);
     }
 
-    private static void make(Call call, HostDriver driver, String name) throws InterruptedException {
-        Machine machine = machine(call, name, driver);
+    private static void createHost(Call call, DriverMapping mapping, Machine machine) throws InterruptedException {
         FormerOptions.warn(call);
         new StoreCertificates(call).prepare();
         call.out().println("Running pre-create checks...");
         call.out().flush();
-        if (driver.reached()) {
+        if (mapping.hasSsh()) {
             LegacySwarm.check(machine);
         }
-        driver.check(machine);
+        MachineLifecycle lifecycle = new MachineLifecycle(call, mapping, machine);
+        lifecycle.check();
         call.store().save(machine);
         call.out().println("Creating machine...");
         call.out().flush();
-        driver.create(call, machine);
-        call.store().save(machine);
+        mapping.importFiles(machine);
+        lifecycle.create();
+    }
+
+    private static void provision(Call call, Machine machine) throws InterruptedException {
+        call.out().println("Waiting for SSH to be available...");
+        call.out().flush();
+        new StoreCertificates(call).copyTo(machine);
+        new Provisioning(call, machine).apply();
+        call.out().println("Checking connection to Docker...");
+        call.drivers().checkedUrl(machine, false);
+        call.out().println("Docker is up and running!");
     }
 
     private static String name(Call call) {
@@ -140,7 +162,7 @@ final class CreateMachine implements MachineCommand {
     }
 
     /** A machine as it is recorded before anything is made. */
-    static Machine machine(Call call, String name, HostDriver driver) {
+    static Machine machine(Call call, String name, DriverMapping mapping) {
         Typed typed = call.typed();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("IPAddress", "");
@@ -152,7 +174,8 @@ final class CreateMachine implements MachineCommand {
         fields.put("SwarmMaster", typed.truth("swarm-master"));
         fields.put("SwarmHost", typed.truth("swarm-master") ? typed.text("swarm-host") : "");
         fields.put("SwarmDiscovery", typed.truth("swarm-master") ? typed.text("swarm-discovery") : "");
-        fields.putAll(driver.fields(typed));
-        return Machine.of(name, driver.name(), fields, MachineOptions.of(call, name));
+        Machine machine = Machine.of(name, typed.text("driver"), fields, MachineOptions.of(call, name));
+        mapping.configure(machine, typed);
+        return machine;
     }
 }

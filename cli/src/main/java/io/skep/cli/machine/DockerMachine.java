@@ -2,6 +2,10 @@ package io.skep.cli.machine;
 
 import io.skep.cli.Version;
 import io.skep.cli.command.Surroundings;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.commandline.WrongUsage;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
 import io.skep.cli.machine.store.Machine;
 import java.io.PrintWriter;
 import java.util.ArrayList;

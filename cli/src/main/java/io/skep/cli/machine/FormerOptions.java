@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Typed;
 import io.skep.cli.machine.host.Installer;
 import java.io.PrintWriter;
 

@@ -2,6 +2,7 @@ package io.skep.cli.machine;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.Machine;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.skep.cli.machine;
 
 import io.skep.cli.Version;
+import io.skep.cli.machine.commandline.Flag;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;

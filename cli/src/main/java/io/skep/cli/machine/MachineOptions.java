@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Typed;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.skep.cli.machine;
 
-import io.skep.cli.machine.host.HostDriver;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.Machine;
 import java.util.Locale;
@@ -55,27 +56,27 @@ record PowerMachine(Act act) implements MachineCommand {
     private void power(Call call, Machine machine) throws InterruptedException {
         call.out().println(act.doing + " \"" + machine.name() + "\"...");
         call.out().flush();
-        HostDriver driver = call.drivers().made(machine);
+        MachineLifecycle lifecycle = call.drivers().lifecycle(machine);
         switch (act) {
             case START -> {
-                refuseWhen(MachineState.RUNNING, "running", driver, machine);
-                driver.start(machine);
+                refuseWhen(MachineState.RUNNING, "running", lifecycle, machine);
+                lifecycle.start();
             }
             case STOP -> {
-                refuseWhen(MachineState.STOPPED, "stopped", driver, machine);
-                driver.stop(machine);
+                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                lifecycle.stop();
             }
             case KILL -> {
-                refuseWhen(MachineState.STOPPED, "stopped", driver, machine);
-                driver.kill(machine);
+                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                lifecycle.kill();
             }
-            case RESTART -> driver.restart(call, machine);
+            case RESTART -> lifecycle.restart();
         }
         call.out().println("Machine \"" + machine.name() + "\" " + act.done + ".");
     }
 
-    private static void refuseWhen(MachineState state, String word, HostDriver driver, Machine machine) {
-        if (driver.state(machine) == state) {
+    private static void refuseWhen(MachineState state, String word, MachineLifecycle lifecycle, Machine machine) {
+        if (lifecycle.state() == state) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + word + ".");
         }
     }

@@ -17,7 +17,7 @@ final class ProvisionMachine implements MachineCommand {
     @Override
     public void run(Call call) throws InterruptedException {
         EachMachine.of(call, machine -> {
-            call.drivers().made(machine).finish(machine);
+            call.drivers().lifecycle(machine).create();
             new Provisioning(call, machine).apply();
             new StoreCertificates(call).copyTo(machine);
         });

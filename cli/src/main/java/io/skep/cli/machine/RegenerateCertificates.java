@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Flag;
 import io.skep.cli.machine.host.Provisioning;
 import java.util.List;
 

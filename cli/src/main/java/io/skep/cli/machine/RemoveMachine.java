@@ -1,5 +1,7 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
@@ -60,11 +62,11 @@ final class RemoveMachine implements MachineCommand {
         wrong.forEach(call.err()::println);
     }
 
-    private static void remove(Call call, String name, boolean force, List<String> wrong) throws InterruptedException {
+    private static void remove(Call call, String name, boolean force, List<String> wrong) {
         boolean removed = false;
         try {
             Machine machine = call.own(name);
-            call.drivers().made(machine).remove(call, machine);
+            call.drivers().lifecycle(machine).remove();
             removed = true;
         } catch (MachineError | UserError error) {
             wrong.add("Error removing host \"" + name + "\": " + error.getMessage());

@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import io.skep.drivers.OneAtATime;
 import io.skep.plans.remote.RemoteException;
@@ -18,7 +19,7 @@ import java.util.Optional;
  *
  * @param call for whom
  */
-public record StoreCertificates(Call call) {
+record StoreCertificates(Call call) {
     /** As long as those of Docker Machine. */
     private static final Duration VALID = Duration.ofDays(1080);
 
@@ -74,7 +75,7 @@ public record StoreCertificates(Call call) {
     }
 
     /** Puts what the docker client needs beside a machine's own file, where {@code env} tells it to look. */
-    public void copyTo(Machine machine) {
+    void copyTo(Machine machine) {
         Path folder = call.store().folder(machine.name());
         call.store().write(folder.resolve("ca.pem"), text(call.certificate(machine, "tls-ca-cert", "ca.pem")));
         call.store().write(folder.resolve("cert.pem"), text(call.certificate(machine, "tls-client-cert", "cert.pem")));

@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.MachineError;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.skep.cli.machine;
 
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 
 /** {@code version}: of the tool, or of a machine's engine. */

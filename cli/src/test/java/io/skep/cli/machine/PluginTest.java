@@ -3,6 +3,7 @@ package io.skep.cli.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.machine.Desk.Done;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.simulated.SimulatedWorld;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package io.skep.cli.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.command.Surroundings;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.commandline.WrongUsage;
 import io.skep.cli.machine.store.Machine;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.cli.command.Surroundings;
-import io.skep.cli.machine.host.HostDriver;
-import io.skep.cli.machine.host.HostDrivers;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.commandline.WrongUsage;
+import io.skep.cli.machine.host.DriverMapping;
+import io.skep.cli.machine.host.MachineDrivers;
 import io.skep.cli.machine.host.MachineTopology;
 import io.skep.cli.machine.host.WantedEngine;
 import io.skep.cli.machine.store.Machine;
@@ -189,12 +193,13 @@ class TopologyOfMachineTest {
     }
 
     private String topology(String... options) throws WrongUsage {
-        List<String> words = new ArrayList<>(List.of("--generic-ip-address", "127.0.0.1"));
+        List<String> words = new ArrayList<>(List.of("-d", "generic", "--generic-ip-address", "127.0.0.1"));
         words.addAll(List.of(options));
         Surroundings around = new Desk(store).around();
         Typed globals = Typed.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
         CreateMachine create = new CreateMachine();
-        HostDriver driver = new HostDrivers(new Call("", globals, create, globals, List.of(), around, Optional.empty()))
+        DriverMapping driver = new MachineDrivers(
+                        new Call("", globals, create, globals, List.of(), around, Optional.empty()))
                 .named("generic");
         List<Flag> flags = new ArrayList<>(create.flags());
         flags.addAll(driver.flags());
@@ -203,7 +208,7 @@ class TopologyOfMachineTest {
         Machine machine = CreateMachine.machine(call, "web.1", driver);
         return new MachineTopology(
                         machine,
-                        driver.access(machine),
+                        call.drivers().of(machine).access(machine),
                         List.of(Path.of("/certs/ca.pem"), Path.of("/certs/ca-key.pem")),
                         Path.of("/store"),
                         "again",

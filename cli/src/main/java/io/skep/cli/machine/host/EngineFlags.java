@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

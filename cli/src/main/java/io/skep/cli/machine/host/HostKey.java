@@ -1,7 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,10 +15,9 @@ import java.util.stream.Collectors;
  * The SSH host key of a machine: learned when it is first reached, as Docker Machine's commands have no word for it, and never taken for another one
  * after that.
  *
- * @param call for whom
  * @param machine whose key it is
  */
-public record HostKey(Call call, Machine machine) {
+public record HostKey(MachineContext context, Machine machine) {
     private static final Duration START = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -40,12 +38,12 @@ public record HostKey(Call call, Machine machine) {
             throw MachineError.failed("no SSH server answers at " + access.address() + " port " + access.port()
                     + ". Is the machine running, and its SSH port open?");
         }
-        call.store().write(file(), lines + "\n");
+        context.store().write(file(), lines + "\n");
     }
 
     /** Takes the key that the machine was given when it was made. */
     void know(MachineAccess access, String line) {
-        call.store().write(file(), access.known() + " " + line + "\n");
+        context.store().write(file(), access.known() + " " + line + "\n");
     }
 
     /** A machine that has another address than before is known there by the keys it had. */
@@ -59,7 +57,7 @@ public record HostKey(Call call, Machine machine) {
                     .map(line -> access.known() + line.substring(Math.max(0, line.indexOf(' '))) + "\n")
                     .collect(Collectors.joining());
             if (!now.equals(before)) {
-                call.store().write(file(), now);
+                context.store().write(file(), now);
             }
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot read " + file(), failed);
@@ -77,7 +75,7 @@ public record HostKey(Call call, Machine machine) {
 
     /** Where they are written, as OpenSSH reads them; nothing is there before the machine was first reached. */
     public Path file() {
-        return call.store().folder(machine.name()).resolve("known_hosts");
+        return context.store().folder(machine.name()).resolve("known_hosts");
     }
 
     private static String scanned(List<String> words) {

@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import java.net.URI;
 import java.util.LinkedHashMap;

@@ -76,7 +76,7 @@ public record MachineTopology(
                 engine,
                 "source",
                 wanted.version().isEmpty() && Installer.of(machine).none() ? "none" : wanted.source());
-        if (VirtualBoxHost.made(machine)) {
+        if (machine.hasLineage() && machine.driverName().equals(VirtualBoxMapping.NAME)) {
             // As on boot2docker, for scripts that type docker behind ssh.
             put(engine, "users", List.of(access.user()));
         }

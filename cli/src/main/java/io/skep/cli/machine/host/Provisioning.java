@@ -4,9 +4,7 @@ import io.skep.cli.ExitCode;
 import io.skep.cli.Main;
 import io.skep.cli.Skep;
 import io.skep.cli.command.Connections;
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.StoreCertificates;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
@@ -31,10 +29,9 @@ import java.util.Optional;
  * What is done on a machine: its topology is written beside its record, and skep applies that. The topology's state lies there, too, so that a run
  * that was killed is gone on with by the next {@code provision}.
  *
- * @param call for whom
  * @param machine that is worked on
  */
-public record Provisioning(Call call, Machine machine) {
+public record Provisioning(MachineContext context, Machine machine) {
     private static final String FOLDER = "skep";
     private static final Command REBOOT = Command.changing("systemctl", "reboot")
             .or(Command.changing("systemctl", "reboot", "--force"))
@@ -43,17 +40,6 @@ public record Provisioning(Call call, Machine machine) {
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
     private static final Address HOST = Address.of("host", MachineTopology.HOST);
 
-    /** Does all that there is to do on a machine that was just made, until the docker client is let in. */
-    void begin() throws InterruptedException {
-        call.out().println("Waiting for SSH to be available...");
-        call.out().flush();
-        new StoreCertificates(call).copyTo(machine);
-        apply();
-        call.out().println("Checking connection to Docker...");
-        call.drivers().checkedUrl(machine, false);
-        call.out().println("Docker is up and running!");
-    }
-
     /** Makes the machine what its record says. */
     public void apply() throws InterruptedException {
         apply(kept("renewal"), engine());
@@ -61,13 +47,13 @@ public record Provisioning(Call call, Machine machine) {
 
     /** The same with another key and certificate for the engine. */
     public void renewCertificates() throws InterruptedException {
-        apply(call.around().pace().now().toString(), engine());
+        apply(context.around().pace().now().toString(), engine());
     }
 
     /** The same with the newest engine that the machine's packages offer. */
     public void upgrade() throws InterruptedException {
         refuseUnreached();
-        String id = "newest-engine-" + call.around().pace().now().toEpochMilli();
+        String id = "newest-engine-" + context.around().pace().now().toEpochMilli();
         apply(kept("renewal"), connected(connection -> WantedEngine.newest(machine.name(), connection, id)));
     }
 
@@ -91,11 +77,11 @@ public record Provisioning(Call call, Machine machine) {
 
     private <T> T connected(Doing<T> doing) throws InterruptedException {
         Entries outputs = new LocalPaths(folder()).resolve(host());
-        try (Connections connections = call.around()
+        try (Connections connections = context.around()
                 .rooms()
                 .get()
                 .connecting()
-                .apply(folder().resolve(".skep"), call.around().pace())) {
+                .apply(folder().resolve(".skep"), context.around().pace())) {
             return doing.on(connections.connect(HOST, outputs));
         } catch (RemoteException | UserError failed) {
             throw MachineError.failed(String.valueOf(failed.getMessage()));
@@ -112,17 +98,10 @@ public record Provisioning(Call call, Machine machine) {
     }
 
     private Optional<Entries> recorded() {
-        return Skep.in(folder(), call.around())
+        return Skep.in(folder(), context.around())
                 .state()
                 .flatMap(state -> Optional.ofNullable(state.resources().get(HOST)))
                 .map(Recorded::outputs);
-    }
-
-    /** Takes down what skep put on the machine's record; a machine that was there before stays as it is. */
-    public void forget() {
-        if (Files.isDirectory(folder())) {
-            run("destroy");
-        }
     }
 
     private void apply(String renewal, WantedEngine engine) throws InterruptedException {
@@ -148,17 +127,17 @@ public record Provisioning(Call call, Machine machine) {
         Command naming = Command.changing("hostname", machine.name())
                 .or(Command.changing("sysctl", "-qw", "kernel.hostname=" + machine.name()))
                 .and(Command.changing("sh", "-c", KEEP_NAME, "sh", machine.name()));
-        if (connected(connection -> connection.run(naming, _ -> {}, call.err()::println)) != 0) {
+        if (connected(connection -> connection.run(naming, _ -> {}, context.err()::println)) != 0) {
             throw failure("it does not take its name");
         }
     }
 
     private void install(InstallUrl script) throws InterruptedException {
-        String id = "install-url-" + call.around().pace().now().toEpochMilli();
+        String id = "install-url-" + context.around().pace().now().toEpochMilli();
         Output ran =
                 connected(connection -> connection.runDetached(id, script.install(HostFacts.of(connection)), line -> {
-                    call.out().println("(" + machine.name() + ") " + line);
-                    call.out().flush();
+                    context.out().println("(" + machine.name() + ") " + line);
+                    context.out().flush();
                 }));
         if (!ran.ok()) {
             throw failure("the script of --engine-install-url ended with " + ran.exit());
@@ -166,22 +145,22 @@ public record Provisioning(Call call, Machine machine) {
     }
 
     private void write(String renewal, WantedEngine engine) throws InterruptedException {
-        MachineAccess access = call.drivers().of(machine).access(machine);
-        new HostKey(call, machine).learn(access);
+        MachineAccess access = context.drivers().of(machine).access(machine);
+        new HostKey(context, machine).learn(access);
         MachineTopology topology = new MachineTopology(
                 machine,
                 access,
                 List.of(
-                        call.certificate(machine, "tls-ca-cert", "ca.pem"),
-                        call.certificate(machine, "tls-ca-key", "ca-key.pem")),
-                call.store().folder(machine.name()),
+                        context.certificate(machine, "tls-ca-cert", "ca.pem"),
+                        context.certificate(machine, "tls-ca-key", "ca-key.pem")),
+                context.store().folder(machine.name()),
                 renewal,
                 engine);
-        call.store().write(folder().resolve("topology.json"), topology.text());
+        context.store().write(folder().resolve("topology.json"), topology.text());
     }
 
     private void refuseUnreached() {
-        if (!call.drivers().of(machine).reached()) {
+        if (!context.drivers().of(machine).reached()) {
             throw MachineError.failed(
                     "Machine \"" + machine.name() + "\" has no driver, so nothing can be done on it.");
         }
@@ -191,7 +170,7 @@ public record Provisioning(Call call, Machine machine) {
         List<String> words =
                 new ArrayList<>(List.of("-chdir=" + folder(), act, "-auto-approve", "-input=false", "-summary"));
         words.addAll(List.of(more));
-        int code = Main.run(words, call.around());
+        int code = Main.run(words, context.around());
         if (code != ExitCode.SUCCESS.number()) {
             throw failure("what is said above went wrong");
         }
@@ -199,11 +178,11 @@ public record Provisioning(Call call, Machine machine) {
 
     private MachineError failure(String what) {
         return MachineError.failed("Machine \"" + machine.name() + "\": " + what + ". To go on from there, type: "
-                + call.program() + " provision " + machine.name());
+                + context.program() + " provision " + machine.name());
     }
 
     private Path folder() {
-        return call.store().folder(machine.name()).resolve(FOLDER);
+        return context.store().folder(machine.name()).resolve(FOLDER);
     }
 
     private WantedEngine engine() {
@@ -221,7 +200,7 @@ public record Provisioning(Call call, Machine machine) {
 
     private void keep(String name, String value) {
         if (!value.isEmpty()) {
-            call.store().write(folder().resolve(name), value + "\n");
+            context.store().write(folder().resolve(name), value + "\n");
         }
     }
 }

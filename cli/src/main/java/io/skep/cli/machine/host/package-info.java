@@ -1,4 +1,4 @@
-/** What Docker Machine's drivers do, one class each; how a machine stands, and how its engine answers. */
+/** Runs machines on the Driver API, with one mapping per docker-machine driver, and provisions their engines. */
 @NullMarked
 package io.skep.cli.machine.host;
 

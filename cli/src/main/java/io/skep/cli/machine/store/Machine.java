@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param document the file's tree; changed through {@link #put} and {@link #replace} alone
  */
 public record Machine(String name, Map<String, @Nullable Object> document) {
+    private static final String LINEAGE = "SkepLineage";
 
     /** A new machine of a driver, with the options that were asked for. */
     public static Machine of(
@@ -34,6 +36,21 @@ public record Machine(String name, Map<String, @Nullable Object> document) {
     /** Which driver made it. */
     public String driverName() {
         return text("DriverName");
+    }
+
+    /** The lineage that one of skep's own drivers tagged the host with; empty for all other machines. */
+    public String lineage() {
+        return text("Driver", LINEAGE);
+    }
+
+    /** Whether one of skep's own drivers created the host, as opposed to a docker-machine driver of the same name. */
+    public boolean hasLineage() {
+        return !lineage().isEmpty();
+    }
+
+    /** Gives a new machine a lineage of its own. It is stored before the host is created, so an interrupted run can be resumed. */
+    public void assignLineage() {
+        put(UUID.randomUUID().toString(), "Driver", LINEAGE);
     }
 
     /** What stands at a place, as text; empty where nothing does. */

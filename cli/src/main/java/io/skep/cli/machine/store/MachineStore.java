@@ -1,6 +1,6 @@
 package io.skep.cli.machine.store;
 
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.plans.local.LocalFolder;
 import io.skep.plans.state.form.DurableFile;
 import java.io.IOException;

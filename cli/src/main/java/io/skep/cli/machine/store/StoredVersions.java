@@ -1,6 +1,6 @@
 package io.skep.cli.machine.store;
 
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,60 +1,65 @@
 package io.skep.cli.machine.host;
 
 import io.skep.cli.command.TopologyHost;
-import io.skep.cli.machine.Call;
-import io.skep.cli.machine.MachineError;
+import io.skep.cli.machine.commandline.MachineError;
 import io.skep.cli.machine.store.Machine;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * The list of drivers, and what is asked of a machine by its driver.
- *
- * @param call for whom
- */
-public record HostDrivers(Call call) {
-    private static final List<HostDriver> ALL = List.of(new NoDriver(), new GenericHost());
+/** Selects the driver of a machine, and connects to the machine's engine. */
+public record MachineDrivers(MachineContext context) {
 
-    /** The driver of a name, for a new machine. */
-    public HostDriver named(String name) {
-        return name.equals(VirtualBoxHost.NAME) ? new VirtualBoxHost(call) : asInDockerMachine(name);
+    /** Returns the mapping for a value of {@code --driver}. Drivers that skep implements itself take precedence over plugins. */
+    public DriverMapping named(String name) {
+        return switch (name) {
+            case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
+            default -> asInDockerMachine(name);
+        };
     }
 
-    private HostDriver asInDockerMachine(String name) {
-        return ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseGet(() -> plugin(name));
+    private DriverMapping asInDockerMachine(String name) {
+        return switch (name) {
+            case "none" -> new NoneMapping();
+            case "generic" -> new GenericMapping(context);
+            default -> plugin(name);
+        };
     }
 
-    private HostDriver plugin(String name) {
-        Plugins plugins = Plugins.onPath(call.around().environment().getOrDefault("PATH", ""));
+    private DriverMapping plugin(String name) {
+        Plugins plugins = Plugins.onPath(context.around().environment().getOrDefault("PATH", ""));
         if (!plugins.has(name)) {
             throw MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
                     + " \"docker-machine-driver-" + name + "\" accessible in your PATH?");
         }
-        return new PluginHost(name, call, plugins);
+        return new PluginMapping(name, context, plugins);
     }
 
     /** Whom to ask about a machine. */
     public MachineLook of(Machine machine) {
-        return call.topology()
+        return context.topology()
                 .filter(_ -> TopologyHost.is(machine))
-                .<MachineLook>map(topology -> new TopologyHost(topology, call.around()))
-                .orElseGet(() -> made(machine));
+                .<MachineLook>map(topology -> new TopologyHost(topology, context.around()))
+                .orElseGet(() -> new DriverClient(context, mapping(machine)));
     }
 
-    /** The driver that made a machine of the store, for who changes it. */
-    public HostDriver made(Machine machine) {
-        return VirtualBoxHost.made(machine) ? new VirtualBoxHost(call) : asInDockerMachine(machine.driverName());
+    /** Returns the operations that change a machine of the store. */
+    public MachineLifecycle lifecycle(Machine machine) {
+        return new MachineLifecycle(context, mapping(machine), machine);
+    }
+
+    /** A machine that a plugin created stays with that plugin, even if skep has a driver of the same name. */
+    private DriverMapping mapping(Machine machine) {
+        return machine.hasLineage() ? named(machine.driverName()) : asInDockerMachine(machine.driverName());
     }
 
     /** The folder in which the docker client finds what it needs for a machine's engine. */
     public Path certificates(Machine machine) {
-        return of(machine).certificates(machine).orElseGet(() -> call.store().folder(machine.name()));
+        return of(machine).certificates(machine).orElseGet(() -> context.store().folder(machine.name()));
     }
 
     /** How the engine of a machine is asked at an address. */
@@ -69,9 +74,9 @@ public record HostDrivers(Call call) {
                         own.get().resolve("key.pem"))
                 : new EngineClient(
                         engine,
-                        call.certificate(machine, "tls-ca-cert", "ca.pem"),
-                        call.certificate(machine, "tls-client-cert", "cert.pem"),
-                        call.certificate(machine, "tls-client-key", "key.pem"));
+                        context.certificate(machine, "tls-ca-cert", "ca.pem"),
+                        context.certificate(machine, "tls-client-cert", "cert.pem"),
+                        context.certificate(machine, "tls-client-key", "key.pem"));
     }
 
     /** The version of a machine's engine; fails where it does not answer. */

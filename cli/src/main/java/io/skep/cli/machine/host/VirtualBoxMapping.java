@@ -1,24 +1,26 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.Flag;
-import io.skep.cli.machine.MachineError;
-import io.skep.cli.machine.Typed;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
 import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Drivers;
+import io.skep.drivers.Found;
+import io.skep.plans.remote.Endpoint;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Docker Machine's options of {@code create -d virtualbox}: as they are typed, as they are recorded, and as settings of skep's driver. */
-final class VirtualBoxFlags {
+/** The driver {@code virtualbox}, on skep's own driver: docker-machine's boots boot2docker, which is discontinued. */
+record VirtualBoxMapping(MachineContext context) implements DriverMapping {
+    static final String NAME = "virtualbox";
     private static final String UNUSED = "Accepted and not used";
 
-    static final List<Flag> ALL = Stream.of(
+    private static final List<Flag> ALL = Stream.of(
                     Stream.of(
                             Flag.number(
                                             "virtualbox-cpu-count",
@@ -51,50 +53,80 @@ final class VirtualBoxFlags {
             .flatMap(flags -> flags)
             .toList();
 
-    private VirtualBoxFlags() {}
+    @Override
+    public List<Flag> flags() {
+        return ALL;
+    }
 
-    /** What is recorded of them; of those that are typed and not used a warning tells. */
-    static Map<String, @Nullable Object> fields(Typed typed, PrintWriter err) {
+    @Override
+    public void configure(Machine machine, Typed typed) {
         ALL.stream()
                 .filter(flag ->
                         flag.usage().equals(UNUSED) && !typed.given(flag.name()).isEmpty())
-                .forEach(flag -> err.println("WARNING: --" + flag.name()
-                        + " is not used: the machine starts from a cloud image, in a network that is chosen for it."));
+                .forEach(
+                        flag -> context.err()
+                                .println(
+                                        "WARNING: --" + flag.name()
+                                                + " is not used: the machine starts from a cloud image, in a network that is chosen for it."));
         int cpus = typed.number("virtualbox-cpu-count");
         String image = typed.text("virtualbox-image");
         String share = typed.truth("virtualbox-no-share") ? "" : typed.text("virtualbox-share-folder");
         if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
             throw MachineError.failed("--virtualbox-share-folder is written as dir:name, such as /home/me/src:src");
         }
-        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("CPU", cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus);
-        fields.put("Memory", typed.number("virtualbox-memory"));
-        fields.put("DiskSize", typed.number("virtualbox-disk-size"));
-        fields.put("Image", image.contains("://") ? image : absolute(image));
-        fields.put("ShareFolder", absolute(share));
-        return fields;
+        machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
+        machine.put(typed.number("virtualbox-memory"), BLOCK, "Memory");
+        machine.put(typed.number("virtualbox-disk-size"), BLOCK, "DiskSize");
+        machine.put(image.contains("://") ? image : absolute(image), BLOCK, "Image");
+        machine.put(absolute(share), BLOCK, "ShareFolder");
+        machine.assignLineage();
     }
 
-    /** Later commands are typed in other folders. */
+    /** Later commands may run in another working directory. */
     private static String absolute(String path) {
         return path.isEmpty() ? "" : Path.of(path).toAbsolutePath().toString();
     }
 
-    static Entries settings(Machine machine) {
+    @Override
+    public Driver driver(Machine machine) {
+        return Drivers.named(NAME);
+    }
+
+    /** Users of docker-machine resize machines in VirtualBox itself. */
+    @Override
+    public void refresh(Machine machine, Entries actual) {
+        Values.longOf(actual, "cpus").ifPresent(cpus -> machine.put(cpus, BLOCK, "CPU"));
+        Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
+    }
+
+    /** Scripts expect the host-only address, not the port that is forwarded from loopback. */
+    @Override
+    public Endpoint endpoint(Found host) {
+        Endpoint ssh = host.endpoint().orElseThrow();
+        return new Endpoint(
+                host.privateAddress().orElseThrow(),
+                22,
+                ssh.user(),
+                ssh.credentials().key(),
+                ssh.trust());
+    }
+
+    @Override
+    public Entries settings(Machine machine) {
         Entries settings = Entries.of(Map.of(
                 "host_only",
                 Values.bool(true),
                 "cpus",
-                Values.number(machine.number("Driver", "CPU")),
+                Values.number(machine.number(BLOCK, "CPU")),
                 "memory",
-                Values.number((long) machine.number("Driver", "Memory") << 20),
+                Values.number((long) machine.number(BLOCK, "Memory") << 20),
                 "disk",
-                Values.number((long) machine.number("Driver", "DiskSize") << 20)));
-        String image = machine.text("Driver", "Image");
+                Values.number((long) machine.number(BLOCK, "DiskSize") << 20)));
+        String image = machine.text(BLOCK, "Image");
         if (!image.isEmpty()) {
             settings = settings.with("image", Values.text(image));
         }
-        String share = machine.text("Driver", "ShareFolder");
+        String share = machine.text(BLOCK, "ShareFolder");
         if (share.isEmpty()) {
             return settings;
         }

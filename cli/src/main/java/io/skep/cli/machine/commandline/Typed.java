@@ -1,6 +1,6 @@
-package io.skep.cli.machine;
+package io.skep.cli.machine.commandline;
 
-import io.skep.cli.machine.Flag.Kind;
+import io.skep.cli.machine.commandline.Flag.Kind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ public final class Typed {
     }
 
     /** Reads words; an option before the first word counts only where {@code wholly} is false. */
-    static Typed of(List<Flag> flags, List<String> typed, Map<String, String> environment, boolean wholly)
+    public static Typed of(List<Flag> flags, List<String> typed, Map<String, String> environment, boolean wholly)
             throws WrongUsage {
         Typed result = new Typed(flags, environment);
         result.read(typed, wholly);
@@ -32,7 +32,7 @@ public final class Typed {
     }
 
     /** All words as they are, with no option among them. */
-    static Typed plain(List<String> typed, Map<String, String> environment) {
+    public static Typed plain(List<String> typed, Map<String, String> environment) {
         Typed result = new Typed(List.of(), environment);
         result.words.addAll(typed);
         return result;
@@ -99,7 +99,7 @@ public final class Typed {
     }
 
     /** Whether an option was typed, or the environment gives it. */
-    boolean says(String name) {
+    public boolean says(String name) {
         return !given(name).isEmpty() || flag(name).given(environment).isPresent();
     }
 

@@ -1,4 +1,4 @@
-package io.skep.cli.machine;
+package io.skep.cli.machine.commandline;
 
 import java.io.Serial;
 import java.util.Objects;

@@ -1,9 +1,9 @@
-package io.skep.cli.machine;
+package io.skep.cli.machine.commandline;
 
 import java.io.Serial;
 
 /** Words that a command does not understand; the message names the word. */
-final class WrongUsage extends Exception {
+public final class WrongUsage extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 

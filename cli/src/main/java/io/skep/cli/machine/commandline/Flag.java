@@ -1,4 +1,4 @@
-package io.skep.cli.machine;
+package io.skep.cli.machine.commandline;
 
 import java.util.Map;
 import java.util.Optional;
@@ -60,12 +60,12 @@ public record Flag(String name, String letter, Kind kind, String preset, String 
     }
 
     /** What the environment gives. */
-    Optional<String> given(Map<String, String> environment) {
+    public Optional<String> given(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(variable)).filter(value -> !variable.isEmpty() && !value.isEmpty());
     }
 
     /** How the help writes it. */
-    String spelled() {
+    public String spelled() {
         String shown = "--" + name + (letter.isEmpty() ? "" : ", -" + letter);
         return switch (kind) {
             case TRUTH -> shown;
@@ -75,7 +75,7 @@ public record Flag(String name, String letter, Kind kind, String preset, String 
     }
 
     /** What the help says of it. */
-    String explained() {
+    public String explained() {
         return usage + (variable.isEmpty() ? "" : " [$" + variable + "]");
     }
 }

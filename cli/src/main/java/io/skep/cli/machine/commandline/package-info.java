@@ -1,0 +1,5 @@
+/** Flag parsing, errors and exit codes of the docker-machine command line. */
+@NullMarked
+package io.skep.cli.machine.commandline;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package io.skep.cli.machine.host;
+
+import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import java.nio.file.Path;
+
+/** Calls the {@link Driver} of a machine in the store, and reads the machine's status through it. */
+record DriverClient(MachineContext context, DriverMapping mapping) implements MachineLook {
+    static final String NOT_RUNNING = "Host is not running";
+
+    interface Operation<T> {
+        T run() throws RemoteException, InterruptedException;
+    }
+
+    interface Query<T> {
+        T run(Site site, HostTag tag) throws RemoteException, InterruptedException;
+    }
+
+    interface Action {
+        void run(Site site, HostTag tag) throws RemoteException, InterruptedException;
+    }
+
+    /** Turns a failure of the operation into a {@link MachineError} whose message starts with the prefix. */
+    static <T> T orFail(String prefix, Operation<T> operation) {
+        try {
+            return operation.run();
+        } catch (RemoteException | UserError e) {
+            throw MachineError.failed(prefix + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw MachineError.failed(prefix + "it was interrupted.");
+        }
+    }
+
+    <T> T query(Machine machine, Query<T> query) {
+        Ownership owner = new Ownership("machine", machine.lineage());
+        Path directory = context.store().folder(machine.name());
+        // docker-machine prints no driver progress for hosts that it only registers.
+        boolean quiet = mapping.driver(machine).adopts();
+        Site site = new Site(owner, directory, directory, mapping.settings(machine), line -> {
+            if (!quiet) {
+                context.out().println("(" + machine.name() + ") " + line);
+                context.out().flush();
+            }
+        });
+        HostTag tag = new HostTag(owner, Address.of("host", MachineTopology.HOST), machine.name());
+        return orFail("", () -> query.run(site, tag));
+    }
+
+    void run(Machine machine, Action action) {
+        query(machine, (site, tag) -> {
+            action.run(site, tag);
+            return machine;
+        });
+    }
+
+    Found find(Machine machine) {
+        return query(machine, mapping.driver(machine)::find)
+                .orElseThrow(() -> MachineError.failed("machine does not exist"));
+    }
+
+    @Override
+    public boolean reached() {
+        return mapping.hasSsh();
+    }
+
+    @Override
+    public MachineState state(Machine machine) {
+        Driver driver = mapping.driver(machine);
+        if (driver instanceof StatusReporter reporter) {
+            return query(machine, reporter::state);
+        }
+        // A driver that adopts hosts finds them whether they are up or not.
+        boolean running = find(machine)
+                .endpoint()
+                .filter(ssh -> !driver.adopts() || OpenPort.answers(ssh.address(), ssh.port()))
+                .isPresent();
+        return running ? MachineState.RUNNING : MachineState.STOPPED;
+    }
+
+    @Override
+    public String address(Machine machine) {
+        if (mapping.driver(machine) instanceof StatusReporter reporter) {
+            return query(machine, reporter::address);
+        }
+        String address = machine.text(BLOCK, "IPAddress");
+        if (address.isEmpty() && machine.hasLineage()) {
+            throw MachineError.failed("Machine \"" + machine.name() + "\" was never finished. To go on with it, type: "
+                    + context.program() + " provision " + machine.name());
+        }
+        return address;
+    }
+
+    @Override
+    public String url(Machine machine) {
+        if (mapping.driver(machine) instanceof StatusReporter reporter) {
+            return query(machine, reporter::engineUrl);
+        }
+        if (state(machine) != MachineState.RUNNING) {
+            throw MachineError.failed(NOT_RUNNING);
+        }
+        String address = address(machine);
+        return "tcp://" + (address.contains(":") ? "[" + address + "]" : address) + ":"
+                + access(machine).engine();
+    }
+
+    @Override
+    public MachineAccess access(Machine machine) {
+        if (mapping.driver(machine) instanceof StatusReporter reporter) {
+            return query(machine, reporter::access);
+        }
+        int enginePort = machine.number(BLOCK, "EnginePort");
+        return new MachineAccess(
+                address(machine),
+                machine.number(BLOCK, "SSHPort"),
+                machine.text(BLOCK, "SSHUser"),
+                machine.text(BLOCK, "SSHKeyPath"),
+                enginePort == 0 ? MachineAccess.ENGINE : enginePort);
+    }
+}

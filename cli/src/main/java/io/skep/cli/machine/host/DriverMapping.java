@@ -1,0 +1,60 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+
+/**
+ * Translates one docker-machine driver to skep's {@link Driver} API: flags and environment variables to {@code config.json}, and
+ * {@code config.json} to driver settings. {@link MachineLifecycle} does the rest.
+ *
+ * <p>To run another docker-machine driver on one of skep's own, implement the abstract methods and add a case to
+ * {@link MachineDrivers#named}. {@link VirtualBoxMapping} is the model.
+ */
+public interface DriverMapping extends AutoCloseable {
+    /** The block of {@code config.json} that belongs to the driver. */
+    String BLOCK = "Driver";
+
+    /** The driver's flags of {@code create}. */
+    List<Flag> flags();
+
+    /** Writes the flag values into a new machine's config. Fails with {@link MachineError} if one is missing or invalid. */
+    void configure(Machine machine, Typed flags);
+
+    /** The driver that manages the machine. */
+    Driver driver(Machine machine);
+
+    /** The machine's config as settings of that driver. */
+    Entries settings(Machine machine);
+
+    /** Copies settings that were changed outside skep into the config, so that starting the machine does not undo them. */
+    default void refresh(Machine machine, Entries actual) {}
+
+    /** The SSH endpoint to store for a running host. */
+    default Endpoint endpoint(Found host) {
+        return host.endpoint().orElseThrow();
+    }
+
+    /** The reasons why the pre-create check fails. */
+    default List<String> problems(Machine machine) {
+        return driver(machine).problems(settings(machine));
+    }
+
+    /** Copies files that the flags name into the new machine's directory. */
+    default void importFiles(Machine machine) {}
+
+    /** Whether machines have SSH access, without which they are not provisioned. */
+    default boolean hasSsh() {
+        return true;
+    }
+
+    /** Releases what {@link #configure} opened. */
+    @Override
+    default void close() {}
+}

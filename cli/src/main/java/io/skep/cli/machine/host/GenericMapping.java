@@ -1,0 +1,117 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.generic.GenericDriver;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The driver {@code generic}: an existing host that is reachable over SSH. */
+record GenericMapping(MachineContext context) implements DriverMapping {
+    private static final int SSH = 22;
+    private static final Driver DRIVER = new GenericDriver();
+
+    @Override
+    public List<Flag> flags() {
+        return List.of(
+                Flag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
+                        .orVariable("GENERIC_ENGINE_PORT"),
+                Flag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
+                Flag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
+                Flag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
+                        .orVariable("GENERIC_SSH_KEY"),
+                Flag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
+    }
+
+    @Override
+    public void configure(Machine machine, Typed flags) {
+        if (flags.text("generic-ip-address").isEmpty()) {
+            throw MachineError.failed(
+                    "Error setting machine configuration from flags provided: generic driver requires the"
+                            + " --generic-ip-address option");
+        }
+        machine.put(flags.text("generic-ip-address"), BLOCK, "IPAddress");
+        machine.put(flags.text("generic-ssh-user"), BLOCK, "SSHUser");
+        machine.put(flags.number("generic-ssh-port"), BLOCK, "SSHPort");
+        machine.put(flags.number("generic-engine-port"), BLOCK, "EnginePort");
+        machine.put(flags.text("generic-ssh-key"), BLOCK, "SSHKey");
+    }
+
+    @Override
+    public Driver driver(Machine machine) {
+        return DRIVER;
+    }
+
+    @Override
+    public Entries settings(Machine machine) {
+        return Entries.of(Map.of(
+                "address", Values.text(machine.text(BLOCK, "IPAddress")),
+                "port", Values.number(machine.number(BLOCK, "SSHPort")),
+                "user", Values.text(machine.text(BLOCK, "SSHUser"))));
+    }
+
+    @Override
+    public List<String> problems(Machine machine) {
+        String key = machine.text(BLOCK, "SSHKey");
+        return key.isEmpty() || Files.exists(Path.of(key))
+                ? List.of()
+                : List.of("SSH key does not exist: \\\"" + key + "\\\"");
+    }
+
+    @Override
+    public void importFiles(Machine machine) {
+        String key = machine.text(BLOCK, "SSHKey");
+        context.out()
+                .println("(" + machine.name() + ") "
+                        + (key.isEmpty()
+                                ? "No SSH key specified. Assuming an existing key at the default location."
+                                : "Importing SSH key..."));
+        Optional<Path> stored = key.isEmpty() ? defaultKey() : Optional.of(importKey(machine, key));
+        stored.ifPresent(path -> {
+            machine.put(path.toString(), BLOCK, "SSHKeyPath");
+            context.store().save(machine);
+        });
+    }
+
+    /** The first identity file that ssh would try, unless there is an agent. */
+    private Optional<Path> defaultKey() {
+        if (!context.around().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
+            return Optional.empty();
+        }
+        return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
+                .map(context.home().resolve(".ssh")::resolve)
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    private Path importKey(Machine machine, String key) {
+        String name = String.valueOf(Path.of(key).getFileName());
+        // The docker client's TLS files go into the same directory and would overwrite a key of the same name.
+        boolean reserved = List.of("ca.pem", "cert.pem", "key.pem").contains(name);
+        Path target = context.store().folder(machine.name()).resolve(reserved ? "ssh-" + name : name);
+        copy(Path.of(key), target);
+        if (Files.exists(Path.of(key + ".pub"))) {
+            copy(Path.of(key + ".pub"), Path.of(target + ".pub"));
+        }
+        return target;
+    }
+
+    private void copy(Path from, Path to) {
+        try {
+            context.store().write(to, Files.readString(from));
+        } catch (IOException e) {
+            throw new UncheckedIOException("unable to copy ssh key " + from, e);
+        }
+    }
+}

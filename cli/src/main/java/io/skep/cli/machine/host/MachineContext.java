@@ -1,0 +1,72 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.command.Surroundings;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineStore;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The store, certificates, environment and output streams of a running docker-machine command. */
+public interface MachineContext {
+    /** The name the program was invoked by, for hints in messages. */
+    String program();
+
+    /** The flags before the command name. */
+    Typed globals();
+
+    /** The flags that the command has with every driver. */
+    List<Flag> commandFlags();
+
+    Surroundings around();
+
+    /** The directory of the topology whose hosts are listed along with the store's machines, if any. */
+    Optional<Path> topology();
+
+    default MachineStore store() {
+        String path = globals().text("storage-path");
+        Path root = path.isEmpty() ? home().resolve(".docker").resolve("machine") : Path.of(path);
+        return new MachineStore(root.toAbsolutePath().normalize());
+    }
+
+    /** The user's home directory. */
+    default Path home() {
+        return Path.of(around().environment().getOrDefault("HOME", System.getProperty("user.home")));
+    }
+
+    default MachineDrivers drivers() {
+        return new MachineDrivers(this);
+    }
+
+    default PrintWriter out() {
+        return around().out();
+    }
+
+    default PrintWriter err() {
+        return around().err();
+    }
+
+    /** Returns the path given by a global TLS flag, or else the file of that name in the store. */
+    default Path certificate(String flag, String file) {
+        String path = globals().text(flag);
+        return path.isEmpty()
+                ? store().certificates().resolve(file)
+                : Path.of(path).toAbsolutePath();
+    }
+
+    /** Like {@link #certificate(String, String)}, but prefers the path that the machine was created with. */
+    default Path certificate(Machine machine, String flag, String file) {
+        String field = switch (flag) {
+            case "tls-ca-cert" -> "CaCertPath";
+            case "tls-ca-key" -> "CaPrivateKeyPath";
+            case "tls-client-cert" -> "ClientCertPath";
+            case "tls-client-key" -> "ClientKeyPath";
+            default -> throw new IllegalArgumentException("not a TLS flag: " + flag);
+        };
+        String stored = machine.text("HostOptions", "AuthOptions", field);
+        return stored.isEmpty() ? certificate(flag, file) : Path.of(stored).toAbsolutePath();
+    }
+}

@@ -1,0 +1,171 @@
+package io.skep.cli.machine.host;
+
+import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.Powered;
+import io.skep.drivers.Powered.Power;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Creates, powers and removes one machine through its {@link Driver}, and keeps its {@code config.json} up to date. */
+public final class MachineLifecycle {
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final MachineContext context;
+    private final DriverMapping mapping;
+    private final Machine machine;
+    private final Driver driver;
+    private final DriverClient client;
+
+    public MachineLifecycle(MachineContext context, DriverMapping mapping, Machine machine) {
+        this.context = context;
+        this.mapping = mapping;
+        this.machine = machine;
+        this.driver = mapping.driver(machine);
+        this.client = new DriverClient(context, mapping);
+    }
+
+    /** Runs the pre-create check, which changes nothing. Fails with {@link MachineError#notCreated}. */
+    public void check() {
+        try {
+            List<String> problems = mapping.problems(machine);
+            if (!problems.isEmpty()) {
+                throw MachineError.failed(String.join(" ", problems));
+            }
+            // Fails if the provider is unreachable or the name is taken.
+            client.query(machine, driver::find);
+        } catch (MachineError e) {
+            throw MachineError.notCreated("Error with pre-create check: \"" + e.getMessage() + "\"");
+        }
+    }
+
+    /** Creates the host, or completes an interrupted creation. Safe to repeat. */
+    public void create() {
+        if (machine.hasLineage() && !machine.text(BLOCK, "IPAddress").isEmpty()) {
+            mapping.refresh(machine, client.find(machine).settings());
+        }
+        Found host = client.query(machine, driver::create);
+        if (machine.hasLineage()) {
+            store(mapping.endpoint(host));
+        }
+    }
+
+    private void store(Endpoint ssh) {
+        machine.put(ssh.address(), BLOCK, "IPAddress");
+        machine.put(ssh.user(), BLOCK, "SSHUser");
+        machine.put(ssh.port(), BLOCK, "SSHPort");
+        machine.put(ssh.credentials().key().map(Path::toString).orElse(""), BLOCK, "SSHKeyPath");
+        if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
+            new HostKey(context, machine).know(client.access(machine), line);
+        }
+        context.store().save(machine);
+    }
+
+    public MachineState state() {
+        return client.state(machine);
+    }
+
+    /** Starts a stopped machine and waits until its engine listens. */
+    public void start() throws InterruptedException {
+        if (machine.hasLineage() && driver instanceof Powered) {
+            // Driver.create starts a stopped host too, and returns its endpoint, which may have changed.
+            create();
+        } else {
+            power(Power.ON, "start", "started");
+        }
+        awaitEngine();
+    }
+
+    public void stop() {
+        power(Power.OFF, "stop", "stopped");
+    }
+
+    public void kill() {
+        power(Power.KILLED, "kill", "killed");
+    }
+
+    /** Restarts the machine in the best way that its driver supports, and waits for its engine. */
+    public void restart() throws InterruptedException {
+        if (driver instanceof Restartable restartable) {
+            client.run(machine, restartable::restart);
+            awaitEngine();
+        } else if (driver instanceof Powered) {
+            if (state() == MachineState.RUNNING) {
+                stop();
+            }
+            start();
+        } else if (mapping.hasSsh()) {
+            rebootOverSsh();
+        } else {
+            throw unsupported("restart", "restarted");
+        }
+    }
+
+    /** Destroys the host. The machine's directory stays in the store. */
+    public void remove() {
+        client.run(machine, driver::destroy);
+    }
+
+    private void power(Power wanted, String verb, String participle) {
+        if (!(driver instanceof Powered powered)
+                || !powered.powers(mapping.settings(machine)).contains(wanted)) {
+            throw unsupported(verb, participle);
+        }
+        client.run(machine, (site, tag) -> powered.power(site, tag, wanted));
+    }
+
+    private MachineError unsupported(String verb, String participle) {
+        return MachineError.failed(
+                mapping.hasSsh()
+                        ? machine.driverName() + " driver does not support " + verb
+                        : "hosts without a driver cannot be " + participle);
+    }
+
+    /** Checks the port only: {@code env} reports a certificate that does not match a new address. */
+    private void awaitEngine() throws InterruptedException {
+        new HostKey(context, machine).follow(client.access(machine));
+        URI engine = URI.create(client.url(machine));
+        await(
+                () -> OpenPort.answers(engine.getHost(), engine.getPort()),
+                "runs, and no engine answers at " + engine + ". To see to that, type: " + context.program()
+                        + " provision " + machine.name());
+    }
+
+    private void rebootOverSsh() throws InterruptedException {
+        new Provisioning(context, machine).reboot();
+        // The host keeps answering for a moment before it goes down.
+        Thread.sleep(POLL_INTERVAL.multipliedBy(3));
+        await(
+                () -> state() == MachineState.RUNNING && engineAcceptsClient(),
+                "did not come back within " + BOOT_TIMEOUT.toMinutes() + " minutes.");
+    }
+
+    private boolean engineAcceptsClient() {
+        try {
+            context.drivers().checkedUrl(machine, false);
+            return true;
+        } catch (MachineError notYet) {
+            return false;
+        }
+    }
+
+    private void await(BooleanSupplier condition, String failure) throws InterruptedException {
+        long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > deadline) {
+                throw MachineError.failed("Machine \"" + machine.name() + "\" " + failure);
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.MachineError;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Site;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+import java.util.Optional;
+
+/** The driver {@code none}: an engine that is managed elsewhere and known only by its URL. */
+final class NoneMapping implements DriverMapping {
+    @Override
+    public List<Flag> flags() {
+        return List.of(Flag.text("url", "", "URL of host when no driver is selected"));
+    }
+
+    @Override
+    public void configure(Machine machine, Typed flags) {
+        String url = flags.text("url");
+        if (url.isEmpty()) {
+            throw MachineError.failed(
+                    "Error setting machine configuration from flags provided: --url option is required when no driver is selected");
+        }
+        machine.put(url, BLOCK, "URL");
+        machine.put(url.replaceFirst("^[a-z]+://", ""), BLOCK, "IPAddress");
+    }
+
+    @Override
+    public Driver driver(Machine machine) {
+        return new EngineUrlDriver(machine.text(BLOCK, "URL"), machine.text(BLOCK, "IPAddress"));
+    }
+
+    @Override
+    public Entries settings(Machine machine) {
+        return Entries.NONE;
+    }
+
+    @Override
+    public boolean hasSsh() {
+        return false;
+    }
+
+    private record EngineUrlDriver(String url, String ip) implements Driver, StatusReporter {
+        @Override
+        public String name() {
+            return "none";
+        }
+
+        @Override
+        public Schema settings() {
+            return Schema.of();
+        }
+
+        @Override
+        public Optional<Found> find(Site site, HostTag tag) {
+            return Optional.of(create(site, tag));
+        }
+
+        @Override
+        public Found create(Site site, HostTag tag) {
+            return new Found(url, true, Optional.empty(), Optional.empty(), Entries.NONE);
+        }
+
+        /** The engine was only registered, so there is nothing to destroy. */
+        @Override
+        public void destroy(Site site, HostTag tag) {}
+
+        @Override
+        public MachineState state(Site site, HostTag tag) {
+            return MachineState.RUNNING;
+        }
+
+        @Override
+        public String address(Site site, HostTag tag) {
+            return ip;
+        }
+
+        @Override
+        public String engineUrl(Site site, HostTag tag) {
+            return url;
+        }
+
+        @Override
+        public MachineAccess access(Site site, HostTag tag) throws RemoteException {
+            throw new RemoteException("hosts without a driver cannot be reached with SSH", false);
+        }
+    }
+}

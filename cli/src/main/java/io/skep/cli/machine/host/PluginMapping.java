@@ -1,0 +1,125 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.store.GoJson;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.machine.Plugin;
+import io.skep.drivers.machine.PluginFlag;
+import io.skep.drivers.machine.Plugins;
+import io.skep.drivers.machine.gob.Named;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Numeric;
+import io.skep.plans.text.value.Value.Text;
+import io.skep.plans.text.value.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A driver that is a docker-machine plugin: a {@code docker-machine-driver-NAME} binary, or one built into {@code docker-machine}. */
+final class PluginMapping implements DriverMapping {
+    private final String name;
+    private final MachineContext context;
+    private final Plugins plugins;
+
+    /** The process configured for a new machine. It must also create it, because a plugin may keep flag values only in memory. */
+    private Optional<Plugin> configured = Optional.empty();
+
+    PluginMapping(String name, MachineContext context, Plugins plugins) {
+        this.name = name;
+        this.context = context;
+        this.plugins = plugins;
+    }
+
+    @Override
+    public List<Flag> flags() {
+        return DriverClient.orFail("", () -> {
+            try (Plugin plugin = plugins.start(name, context.err()::println)) {
+                return plugin.flags().stream().map(PluginMapping::toFlag).toList();
+            }
+        });
+    }
+
+    @Override
+    public void configure(Machine machine, Typed flags) {
+        String config = DriverClient.orFail("Error setting machine configuration from flags provided: ", () -> {
+            StoredPluginDriver driver = driver(machine);
+            Plugin plugin = driver.launch(context.out());
+            configured = Optional.of(plugin);
+            driver.configure(plugin, options(flags, plugin.flags()));
+            return plugin.config();
+        });
+        GoJson.read(config).forEach((field, value) -> machine.put(value, BLOCK, field));
+    }
+
+    @Override
+    public StoredPluginDriver driver(Machine machine) {
+        return new StoredPluginDriver(context, plugins, machine, configured);
+    }
+
+    /** A plugin reads its own block of {@code config.json}, which skep does not interpret. */
+    @Override
+    public Entries settings(Machine machine) {
+        return Entries.NONE;
+    }
+
+    @Override
+    public void close() {
+        configured.ifPresent(Plugin::close);
+        configured = Optional.empty();
+    }
+
+    private static Flag toFlag(PluginFlag flag) {
+        String preset = switch (flag.usual()) {
+            case Text(String text) -> text;
+            case Numeric number -> number.plain();
+            default -> "";
+        };
+        return new Flag(flag.name(), "", kind(flag.kind()), preset, String.join(", $", flag.variables()), flag.usage());
+    }
+
+    private static Flag.Kind kind(PluginFlag.Kind kind) {
+        return switch (kind) {
+            case TEXT -> Flag.Kind.TEXT;
+            case WHOLE -> Flag.Kind.NUMBER;
+            case TRUTH -> Flag.Kind.TRUTH;
+            case TEXTS -> Flag.Kind.LIST;
+        };
+    }
+
+    /** What docker-machine sends to a plugin: the values of the flags that all drivers share, and of the plugin's own. */
+    private Entries options(Typed typed, List<PluginFlag> own) {
+        Entries options = Entries.NONE;
+        for (Flag flag : context.commandFlags()) {
+            options = options.with(flag.name(), value(typed, flag).toEntries());
+        }
+        for (PluginFlag flag : own) {
+            options = options.with(
+                    flag.name(), flag.sent(value(typed, flag, context.around().environment())));
+        }
+        return options;
+    }
+
+    private static Named value(Typed typed, Flag flag) {
+        return switch (flag.kind()) {
+            case TEXT -> new Named("string", Values.text(typed.text(flag.name())));
+            case NUMBER -> new Named("int", Values.number(typed.number(flag.name())));
+            case TRUTH -> new Named("bool", Values.bool(typed.truth(flag.name())));
+            case LIST -> new Named("[]string", Values.texts(typed.list(flag.name())));
+        };
+    }
+
+    /** The value from the command line, else from the environment, else the default. */
+    private static Value value(Typed typed, PluginFlag flag, Map<String, String> environment) {
+        List<String> given = typed.given(flag.name());
+        if (given.isEmpty()) {
+            return flag.from(environment).orElse(flag.usual());
+        }
+        return switch (flag.kind()) {
+            case TEXT, WHOLE -> flag.read(Values.text(given.getLast())).orElse(flag.usual());
+            case TRUTH -> Values.bool(typed.truth(flag.name()));
+            case TEXTS -> Values.texts(given);
+        };
+    }
+}

@@ -1,0 +1,274 @@
+package io.skep.cli.machine.host;
+
+import static io.skep.cli.machine.host.DriverMapping.BLOCK;
+
+import io.skep.cli.machine.store.GoJson;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Powered;
+import io.skep.drivers.Site;
+import io.skep.drivers.machine.Plugin;
+import io.skep.drivers.machine.Plugin.Login;
+import io.skep.drivers.machine.Plugins;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.eval.function.JsonReading;
+import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.text.value.Value.Entries;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The {@link Driver} of one plugin machine in the store. The plugin's state is the {@code Driver} block of {@code config.json}, as in
+ * docker-machine. Until the host is complete, a {@code Making} block, which docker-machine ignores, holds the plugin's options and the process
+ * that is creating the host, so that an interrupted creation can be cleaned up and repeated.
+ *
+ * @param configured the process that was configured for this machine, if the machine is new
+ */
+record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machine, Optional<Plugin> configured)
+        implements Driver, Powered, Restartable, StatusReporter {
+    private static final String PENDING = "Making";
+    private static final String OPTIONS = "Options";
+    private static final String PROCESS = "Process";
+    private static final String CREATE_FAILED = "Error creating machine: ";
+    private static final Duration POWER_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    @Override
+    public String name() {
+        return machine.driverName();
+    }
+
+    @Override
+    public Schema settings() {
+        return Schema.of();
+    }
+
+    @Override
+    public List<String> problems(Entries settings) {
+        try {
+            if (configured.isPresent()) {
+                configured.get().check();
+            }
+            return List.of();
+        } catch (RemoteException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        if (neverStarted()) {
+            return Optional.empty();
+        }
+        try (Plugin plugin = load()) {
+            return Optional.of(found(plugin));
+        }
+    }
+
+    private Found found(Plugin plugin) throws RemoteException {
+        Optional<Endpoint> endpoint = Optional.empty();
+        if (plugin.power() == Plugin.Power.RUNNING) {
+            Login login = plugin.login();
+            Optional<Path> key =
+                    Optional.of(login.key()).filter(path -> !path.isEmpty()).map(Path::of);
+            HostTrust trust = new HostTrust.KnownHosts(new HostKey(context, machine).file());
+            endpoint = Optional.of(new Endpoint(login.address(), login.port(), login.user(), key, trust));
+        }
+        return new Found(machine.name(), endpoint.isPresent() && !pending(), endpoint, Optional.empty(), Entries.NONE);
+    }
+
+    /** A plugin cannot resume a creation, so a partial host is replaced. A complete host is left as it is, even if stopped. */
+    @Override
+    public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        if (!pending()) {
+            return find(site, tag).orElseThrow();
+        }
+        if (configured.isPresent()) {
+            return DriverClient.orFail(CREATE_FAILED, () -> createWith(configured.get()));
+        }
+        destroy(site, tag);
+        new HostKey(context, machine).forget();
+        return DriverClient.orFail(CREATE_FAILED, () -> {
+            try (Plugin plugin = launch(context.out())) {
+                configure(plugin, (Entries) JsonReading.value(machine.text(PENDING, OPTIONS)));
+                plugin.check();
+                return createWith(plugin);
+            }
+        });
+    }
+
+    /** Sends a plugin the options of the host to create, and marks the machine as pending. */
+    void configure(Plugin plugin, Entries options) throws RemoteException {
+        plugin.load(GoJson.line(Map.of(
+                "MachineName",
+                machine.name(),
+                "StorePath",
+                context.store().root().toString())));
+        plugin.configure(options);
+        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonText.of(options), PROCESS, "")));
+    }
+
+    private Found createWith(Plugin plugin) throws RemoteException, InterruptedException {
+        machine.put(JsonText.of(plugin.process()), PENDING, PROCESS);
+        save(plugin.config());
+        plugin.createOrRemove(this::save, this::markRemoved);
+        machine.replace(PENDING, null);
+        save(plugin.config());
+        context.out().println("Waiting for machine to be running, this may take a few minutes...");
+        await(plugin, Plugin.Power.RUNNING);
+        return found(plugin);
+    }
+
+    @Override
+    public void destroy(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        if (neverStarted()) {
+            return;
+        }
+        if (pending()) {
+            // Only the process that an interrupted run left behind may know what the cloud created.
+            plugins.ended((Entries) JsonReading.value(machine.text(PENDING, PROCESS)))
+                    .ifPresentOrElse(this::save, this::warnOfOrphan);
+        }
+        try (Plugin plugin = load()) {
+            plugin.remove();
+        }
+        if (pending()) {
+            markRemoved();
+        }
+    }
+
+    private void warnOfOrphan() {
+        context.err()
+                .println("WARNING: \"" + machine.name() + "\" was being made when its plugin ended. What that"
+                        + " told is removed now; please look whether there is another machine of that name.");
+    }
+
+    @Override
+    public Set<Power> powers(Entries settings) {
+        return Set.of(Power.ON, Power.OFF, Power.KILLED);
+    }
+
+    @Override
+    public void power(Site site, HostTag tag, Power wanted) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            switch (wanted) {
+                case ON -> plugin.start();
+                case OFF -> plugin.stop();
+                case KILLED -> plugin.kill();
+                case SAVED -> throw new IllegalArgumentException("a plugin cannot suspend a host");
+            }
+            await(plugin, wanted == Power.ON ? Plugin.Power.RUNNING : Plugin.Power.STOPPED);
+        }
+    }
+
+    @Override
+    public void restart(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            if (plugin.power() == Plugin.Power.STOPPED) {
+                plugin.start();
+            } else {
+                plugin.restart();
+            }
+            await(plugin, Plugin.Power.RUNNING);
+        }
+    }
+
+    @Override
+    public MachineState state(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            return MachineState.of(plugin.power());
+        }
+    }
+
+    @Override
+    public String address(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            return plugin.address();
+        }
+    }
+
+    @Override
+    public String engineUrl(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            // Check the state first, because each plugin words this error differently.
+            String url = plugin.power() == Plugin.Power.RUNNING ? plugin.url() : "";
+            if (url.isEmpty()) {
+                throw new RemoteException(DriverClient.NOT_RUNNING, false);
+            }
+            return url;
+        }
+    }
+
+    @Override
+    public MachineAccess access(Site site, HostTag tag) throws RemoteException, InterruptedException {
+        try (Plugin plugin = load()) {
+            Login login = plugin.login();
+            int port = URI.create(plugin.url()).getPort();
+            return new MachineAccess(
+                    login.address(), login.port(), login.user(), login.key(), port < 0 ? MachineAccess.ENGINE : port);
+        }
+    }
+
+    /** Starts an unconfigured plugin process that logs to the given stream. */
+    Plugin launch(PrintWriter log) throws RemoteException, InterruptedException {
+        return plugins.start(name(), line -> log.println("(" + machine.name() + ") " + line));
+    }
+
+    /** Starts a plugin process with the stored state. It logs to stderr, because scripts parse stdout. */
+    private Plugin load() throws RemoteException, InterruptedException {
+        Plugin plugin = launch(context.err());
+        try {
+            plugin.load(GoJson.line(machine.value(BLOCK)));
+            return plugin;
+        } catch (RemoteException | RuntimeException e) {
+            plugin.close();
+            throw e;
+        }
+    }
+
+    /** Waits for a power state, then saves the plugin's state. */
+    private void await(Plugin plugin, Plugin.Power wanted) throws RemoteException, InterruptedException {
+        long deadline = System.nanoTime() + POWER_TIMEOUT.toNanos();
+        while (plugin.power() != wanted) {
+            if (System.nanoTime() > deadline) {
+                throw new RemoteException(
+                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(wanted) + " after "
+                                + POWER_TIMEOUT.toMinutes() + " minutes; its plugin says: "
+                                + MachineState.of(plugin.power()),
+                        false);
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        save(plugin.config());
+    }
+
+    private boolean pending() {
+        return machine.value(PENDING) != null;
+    }
+
+    private boolean neverStarted() {
+        return pending() && machine.text(PENDING, PROCESS).isEmpty();
+    }
+
+    private void markRemoved() {
+        machine.put("", PENDING, PROCESS);
+        context.store().save(machine);
+    }
+
+    private void save(String pluginState) {
+        machine.replace(BLOCK, GoJson.read(pluginState));
+        context.store().save(machine);
+    }
+}

@@ -1,0 +1,181 @@
+package io.skep.cli.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.skep.cli.command.Surroundings;
+import io.skep.cli.machine.commandline.Flag;
+import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.host.DriverMapping;
+import io.skep.cli.machine.host.MachineLifecycle;
+import io.skep.cli.machine.host.MachineState;
+import io.skep.cli.machine.store.Machine;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.HostTag;
+import io.skep.drivers.Powered;
+import io.skep.drivers.Site;
+import io.skep.plans.apply.Ownership;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.HostTrust;
+import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Value.Entries;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A mapping and a plain {@link Driver} are all that a machine needs. */
+class MachineLifecycleTest {
+    @TempDir
+    private Path store;
+
+    private final InMemoryCloud cloud = new InMemoryCloud();
+    private ServerSocket engine;
+    private Call call;
+    private MachineLifecycle lifecycle;
+
+    @BeforeEach
+    void configure_a_machine() throws Exception {
+        engine = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
+        Surroundings around = new Desk(store).around();
+        Typed globals = Typed.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
+        call = new Call("docker-machine", globals, new CreateMachine(), globals, List.of(), around, Optional.empty());
+        DriverMapping mapping = new InMemoryMapping();
+        Machine machine = Machine.of("web", "cloud", new LinkedHashMap<>(), new LinkedHashMap<>());
+        mapping.configure(machine, globals);
+        call.store().save(machine);
+        lifecycle = new MachineLifecycle(call, mapping, machine);
+    }
+
+    @AfterEach
+    void close_the_engine() throws IOException {
+        engine.close();
+    }
+
+    @Test
+    void create_stores_the_endpoint_and_the_host_key() throws IOException {
+        lifecycle.check();
+        assertThat(cloud.calls).isEmpty();
+
+        lifecycle.create();
+
+        Machine stored = call.store().load("web");
+        assertThat(stored.text("Driver", "IPAddress")).isEqualTo("127.0.0.1");
+        assertThat(stored.text("Driver", "SSHUser")).isEqualTo("admin");
+        assertThat(stored.text("Driver", "SSHKeyPath")).isEqualTo("/keys/web");
+        assertThat(cloud.owner).isEqualTo(new Ownership("machine", stored.lineage()));
+        assertThat(Files.readString(store.resolve("machines/web/known_hosts")))
+                .isEqualTo("127.0.0.1 ssh-ed25519 AAAA\n");
+    }
+
+    @Test
+    void power_commands_and_removal_go_through_the_driver() throws InterruptedException {
+        lifecycle.create();
+        lifecycle.stop();
+        assertThat(lifecycle.state()).isEqualTo(MachineState.STOPPED);
+        lifecycle.start();
+        lifecycle.restart();
+        assertThat(lifecycle.state()).isEqualTo(MachineState.RUNNING);
+        assertThatThrownBy(lifecycle::kill).hasMessage("cloud driver does not support kill");
+        lifecycle.remove();
+
+        assertThat(cloud.calls).containsExactly("create", "OFF", "create", "OFF", "create", "destroy");
+        assertThatThrownBy(lifecycle::state).hasMessage("machine does not exist");
+    }
+
+    @Test
+    void start_stores_a_changed_endpoint() throws Exception {
+        lifecycle.create();
+        lifecycle.stop();
+        cloud.sshPort = 2222;
+
+        lifecycle.start();
+
+        assertThat(call.store().load("web").number("Driver", "SSHPort")).isEqualTo(2222);
+        assertThat(Files.readString(store.resolve("machines/web/known_hosts"))).startsWith("[127.0.0.1]:2222 ");
+    }
+
+    private final class InMemoryMapping implements DriverMapping {
+        @Override
+        public List<Flag> flags() {
+            return List.of();
+        }
+
+        @Override
+        public void configure(Machine machine, Typed flags) {
+            machine.put(engine.getLocalPort(), BLOCK, "EnginePort");
+            machine.assignLineage();
+        }
+
+        @Override
+        public Driver driver(Machine machine) {
+            return cloud;
+        }
+
+        @Override
+        public Entries settings(Machine machine) {
+            return Entries.NONE;
+        }
+    }
+
+    private static final class InMemoryCloud implements Driver, Powered {
+        private final List<String> calls = new ArrayList<>();
+        private @Nullable Ownership owner;
+        private boolean running;
+        private int sshPort = 22;
+
+        @Override
+        public String name() {
+            return "cloud";
+        }
+
+        @Override
+        public Schema settings() {
+            return Schema.of();
+        }
+
+        @Override
+        public Optional<Found> find(Site site, HostTag tag) {
+            Endpoint ssh = new Endpoint(
+                    "127.0.0.1",
+                    sshPort,
+                    "admin",
+                    Optional.of(Path.of("/keys/web")),
+                    new HostTrust.PublicKey("ssh-ed25519 AAAA"));
+            Found host =
+                    new Found("i-1", running, Optional.of(ssh).filter(_ -> running), Optional.empty(), Entries.NONE);
+            return Optional.of(host).filter(_ -> tag.owner().equals(owner));
+        }
+
+        @Override
+        public Found create(Site site, HostTag tag) {
+            calls.add("create");
+            owner = tag.owner();
+            running = true;
+            return find(site, tag).orElseThrow();
+        }
+
+        @Override
+        public void power(Site site, HostTag tag, Power wanted) {
+            calls.add(wanted.name());
+            running = wanted == Power.ON;
+        }
+
+        @Override
+        public void destroy(Site site, HostTag tag) {
+            calls.add("destroy");
+            owner = null;
+        }
+    }
+}
