@@ -633,6 +633,8 @@
                     <dependency>org.eclipse.xtext:org.eclipse.xtext.xbase.lib</dependency>
                     <!-- Found by jclouds when it runs. -->
                     <dependency>org.apache.jclouds.provider:*</dependency>
+                    <!-- Declared in every module, so that any stored record can fix its names with @JsonProperty. -->
+                    <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                     <dependency>org.jspecify:jspecify</dependency>
                     <dependency>org.checkerframework:checker-qual</dependency>
                     <dependency>org.junit.jupiter:*</dependency>
@@ -641,6 +643,7 @@
                   <ignoredNonTestScopedDependencies>
                     <!-- The classes of Amazon's SDK that are used extend some of it. -->
                     <dependency>software.amazon.awssdk:utils</dependency>
+                    <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   </ignoredNonTestScopedDependencies>
                 </configuration>
               </execution>

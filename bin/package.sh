@@ -26,7 +26,7 @@ echo "skep: packing" >&2
 cd "$home"
 rm -rf "$home/cli/packaging/target"
 # These goals need only the poms, but Maven warns that it has not built the modules in this run.
-mvn -B --quiet -Dquick \
+mvn -B --quiet -Dquick -Dmaven.test.skip=true \
     org.cyclonedx:cyclonedx-maven-plugin:makeAggregateBom org.codehaus.mojo:license-maven-plugin:aggregate-add-third-party
 mvn -B -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dquick -f cli/packaging/pom.xml ${profiles:+-P "$profiles"} \
     -Dpackage.system="$system" -Dpackage.architecture="$architecture" package

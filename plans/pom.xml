@@ -80,6 +80,18 @@
               </archive>
             </configuration>
           </execution>
+          <!-- The fakes that the tests of cli use. -->
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/skep/plans/fake/**</include>
+              </includes>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -1,6 +1,6 @@
 package io.skep.plans.plan;
 
-import io.skep.plans.resource.Change;
+
 import io.skep.plans.state.form.Upgrade;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
@@ -14,8 +14,7 @@ final class PlansOfChanges implements Upgrade {
         plan.path("changes").forEach(PlansOfChanges::completed);
         plan.path("drift").forEach(PlansOfChanges::completed);
         ObjectNode terms = plan.putObject("terms");
-        PlanOptions.Mode mode = plan.path("wanted").isEmpty() ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.USUAL;
-        terms.put("mode", mode.name());
+        terms.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
         terms.put("believed", false);
         terms.putArray("notes");
         terms.putObject("imported");
@@ -29,7 +28,7 @@ final class PlansOfChanges implements Upgrade {
                     .anyMatch(each -> each.path("replaces").asBoolean(false)
                             && !each.path("path").asString("").equals("needs"));
             replace.put("createFirst", false);
-            replace.put("cause", (own ? Change.Cause.DIFFERENCES : Change.Cause.NEEDS).name());
+            replace.put("cause", own ? "DIFFERENCES" : "NEEDS");
         }
     }
 }

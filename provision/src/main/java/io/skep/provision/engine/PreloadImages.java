@@ -1,5 +1,6 @@
 package io.skep.provision.engine;
 
+import java.util.stream.Collectors;
 import io.skep.plans.apply.Step;
 import io.skep.plans.apply.World;
 import io.skep.plans.failure.UserError;
@@ -87,8 +88,11 @@ public record PreloadImages(Address address, Entries spec) implements Step {
 
     /** A name for what is in an archive, the same for the same images under the same tags; it goes into commands as it is. */
     private static String label(ImageArchive archive) {
-        byte[] images = archive.images().toString().getBytes(StandardCharsets.UTF_8);
-        return Sha256.hex(images).substring(0, 12);
+        // The hashed text is fixed: a later version must find the file and the detached command of an interrupted run.
+        String images = archive.images().stream()
+                .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
+                .collect(Collectors.joining(", ", "[", "]"));
+        return Sha256.hex(images.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
     private static String last(String printed) {

@@ -2,16 +2,12 @@ package io.skep.plans.state.form;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.skep.plans.apply.OfFormer;
 import io.skep.plans.apply.Step;
-import io.skep.plans.apply.TakeNote;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Types;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.text.value.Value;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +34,11 @@ import tools.jackson.databind.module.SimpleModule;
 
 /**
  * The JSON form of everything that is kept: a record is an object of its components, an address its text, a step, change or journal entry
- * an object whose only key names which one it is. Records need no annotations. The same content gives the same bytes. Reading is strict:
+ * an object whose only key names which one it is. The same content gives the same bytes. Reading is strict:
  * unknown, missing and doubled keys fail with a {@link tools.jackson.core.JacksonException}. Safe for any thread.
+ *
+ * <p>Type names come from {@link StoredTypeNames} and from the resource types. A record component or enum constant that is renamed keeps
+ * its stored name with {@code @JsonProperty}; {@code StoredNamesTest} fails if a stored name changes.
  */
 public final class StoredForm {
     private static final int LONGEST_NUMBER = 100_000;
@@ -75,7 +74,7 @@ public final class StoredForm {
                 .addMixIn(Step.class, Named.class)
                 .addMixIn(Change.class, Named.class)
                 .addMixIn(JournalEntry.class, Named.class)
-                .registerSubtypes(names(acts).toArray(NamedType[]::new))
+                .registerSubtypes(names(acts))
                 .changeDefaultVisibility(old -> old.withFieldVisibility(Visibility.ANY)
                         .withGetterVisibility(Visibility.NONE)
                         .withIsGetterVisibility(Visibility.NONE))
@@ -120,23 +119,10 @@ public final class StoredForm {
         return mapper.treeToValue(tree, form);
     }
 
-    private static List<NamedType> names(SortedMap<String, Class<? extends Step>> acts) {
-        Stream<NamedType> steps = acts.entrySet().stream().map(act -> new NamedType(act.getValue(), act.getKey()));
-        Stream<NamedType> closed = Stream.of(Change.class, JournalEntry.class)
-                .flatMap(set -> Stream.of(set.getPermittedSubclasses()))
-                .map(form -> new NamedType(form, hyphened(form.getSimpleName())));
-        return Stream.of(
-                        steps,
-                        closed,
-                        Stream.of(
-                                new NamedType(TakeNote.class, "take-note"), new NamedType(OfFormer.class, "of-former")))
-                .flatMap(each -> each)
-                .toList();
-    }
-
-    /** {@code NoOp} as {@code no-op}. */
-    private static String hyphened(String name) {
-        return name.replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+    private static NamedType[] names(SortedMap<String, Class<? extends Step>> acts) {
+        return Stream.concat(acts.entrySet().stream(), StoredTypeNames.BUILT_IN.entrySet().stream())
+                .map(named -> new NamedType(named.getValue(), named.getKey()))
+                .toArray(NamedType[]::new);
     }
 
     private static void addReaders(SimpleModule words) {

@@ -1,0 +1,116 @@
+package io.skep.cli.compatibility;
+
+import io.skep.plans.resource.Address;
+import io.skep.plans.state.keys.KeyBundle;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+import io.skep.plans.resource.Change;
+import io.skep.plans.apply.Step;
+import java.util.List;
+import java.io.IOException;
+import io.skep.plans.state.form.StoredTypeNames;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.nio.file.Path;
+import io.skep.plans.state.form.JournalLines;
+import io.skep.plans.text.value.Value;
+import io.skep.plans.plan.Plan;
+import java.util.ArrayList;
+import io.skep.plans.state.JournalEntry;
+import io.skep.plans.state.LockRecord;
+import io.skep.plans.state.State;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.skep.cli.Rooms;
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+
+/** The names in state, plan, journal, lock and key files do not change when a Java name does. */
+class StoredNamesTest {
+    private static final Path RECORDED = Path.of("src/test/resources/stored-names.txt");
+
+    @Test
+    void every_step_change_and_journal_entry_has_a_stored_name() {
+        List<Class<?>> stored = new ArrayList<>();
+        for (JavaClass type : new ClassFileImporter().importPackages("io.skep")) {
+            boolean named = Stream.of(Step.class, Change.class, JournalEntry.class).anyMatch(type::isAssignableTo);
+            if (named && !type.isInterface() && isMainCode(type)) {
+                stored.add(type.reflect());
+            }
+        }
+
+        assertThat(namedTypes().values()).containsExactlyInAnyOrderElementsOf(stored);
+    }
+
+    /** Order counts too: plan checksums and the ids of detached commands are computed from the serialized text. */
+    @Test
+    void stored_names_and_their_order_are_as_recorded() throws IOException, NoSuchFieldException {
+        SortedMap<String, Class<?>> roots = namedTypes();
+        roots.put("<state>", State.class);
+        roots.put("<plan>", Plan.class);
+        roots.put("<journal>", JournalLines.Line.class);
+        roots.put("<lock>", LockRecord.class);
+        roots.put("<keys>", KeyBundle.class);
+        List<String> lines = new ArrayList<>();
+        for (Map.Entry<String, Class<?>> root : roots.entrySet()) {
+            describe(root.getKey(), root.getValue(), lines);
+        }
+
+        assertThat(lines)
+                .as("Add a line to %s for a new type. Keep the old name of a renamed member with @JsonProperty.", RECORDED)
+                .containsExactlyElementsOf(Files.readAllLines(RECORDED));
+    }
+
+    private static SortedMap<String, Class<?>> namedTypes() {
+        SortedMap<String, Class<?>> types = new TreeMap<>(StoredTypeNames.BUILT_IN);
+        types.putAll(Rooms.real().types().acts());
+        return types;
+    }
+
+    private static boolean isMainCode(JavaClass type) {
+        String file = type.getName().replaceFirst("[$].*", "").replace('.', '/') + ".java";
+        String module = type.getPackageName().split("[.]", -1)[2];
+        return Files.exists(Path.of("..", module, "src/main/java", file));
+    }
+
+    /** Adds one line for each record and enum that is reachable from {@code type}, labelled with its path in the file. */
+    private static void describe(String path, Type type, List<String> lines) throws NoSuchFieldException {
+        if (type instanceof ParameterizedType container) {
+            for (Type argument : container.getActualTypeArguments()) {
+                describe(path, argument, lines);
+            }
+        } else if (type instanceof Class<?> plain && plain.isEnum()) {
+            List<String> constants = new ArrayList<>();
+            for (Object constant : plain.getEnumConstants()) {
+                constants.add(storedName(plain.getField(((Enum<?>) constant).name()), constant.toString()));
+            }
+            lines.add(path + " = " + String.join(" | ", constants));
+        } else if (type instanceof Class<?> plain && plain.isRecord() && !hasOwnSerializer(plain)) {
+            List<String> names = new ArrayList<>();
+            List<String> nested = new ArrayList<>();
+            for (RecordComponent component : plain.getRecordComponents()) {
+                String name = storedName(plain.getDeclaredField(component.getName()), component.getName());
+                names.add(name);
+                describe(path + "." + name, component.getGenericType(), nested);
+            }
+            lines.add(path + ": " + String.join(" ", names));
+            lines.addAll(nested);
+        }
+    }
+
+    private static boolean hasOwnSerializer(Class<?> type) {
+        return type == Address.class || Value.class.isAssignableFrom(type);
+    }
+
+    private static String storedName(Field field, String byDefault) {
+        JsonProperty fixed = field.getAnnotation(JsonProperty.class);
+        return fixed == null ? byDefault : fixed.value();
+    }
+}

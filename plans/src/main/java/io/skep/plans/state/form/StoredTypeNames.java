@@ -1,0 +1,32 @@
+package io.skep.plans.state.form;
+
+import java.util.Map;
+import io.skep.plans.state.JournalEntry;
+import io.skep.plans.resource.Change;
+import io.skep.plans.apply.OfFormer;
+import io.skep.plans.apply.TakeNote;
+
+/** The names that identify a type in plan files and journals. They are constants of the file format and never follow a Java name. */
+public final class StoredTypeNames {
+    /** Every change, every journal entry and the planner's own steps. Each resource type names its other steps. */
+    public static final Map<String, Class<?>> BUILT_IN = Map.ofEntries(
+            Map.entry("no-op", Change.NoOp.class),
+            Map.entry("create", Change.Create.class),
+            Map.entry("update", Change.Update.class),
+            Map.entry("replace", Change.Replace.class),
+            Map.entry("delete", Change.Delete.class),
+            Map.entry("forget", Change.Forget.class),
+            Map.entry("opened", JournalEntry.Opened.class),
+            Map.entry("begun", JournalEntry.Begun.class),
+            Map.entry("done", JournalEntry.Done.class),
+            Map.entry("failed", JournalEntry.Failed.class),
+            Map.entry("settled", JournalEntry.Settled.class),
+            Map.entry("gone", JournalEntry.Gone.class),
+            Map.entry("moved", JournalEntry.Moved.class),
+            Map.entry("outputs", JournalEntry.Outputs.class),
+            Map.entry("closed", JournalEntry.Closed.class),
+            Map.entry("take-note", TakeNote.class),
+            Map.entry("of-former", OfFormer.class));
+
+    private StoredTypeNames() {}
+}
