@@ -3,6 +3,7 @@ package io.skep.cli;
 import io.skep.cli.command.Surroundings;
 import io.skep.cli.show.ControlCharacters;
 import io.skep.cli.show.EscapingWriter;
+import io.skep.plans.text.value.Spelling;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ final class CommandLines {
     private int unknown(String command) {
         err.println("skep has no command \"" + ControlCharacters.escape(command) + "\"."
                 + TerraformHabits.forCommand(command)
-                        .or(() -> ClosestWord.to(command, Subcommands.names())
+                        .or(() -> Spelling.closest(command, Subcommands.names())
                                 .map(word -> "Did you mean \"" + word + "\"?"))
                         .map(advice -> " " + advice)
                         .orElse(""));

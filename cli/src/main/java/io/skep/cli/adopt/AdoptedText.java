@@ -1,10 +1,7 @@
 package io.skep.cli.adopt;
 
-import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.Diagnostics;
-import io.skep.plans.text.SourceFile;
-import io.skep.plans.text.format.Formatter;
 import io.skep.plans.text.value.ValueText;
 import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.document.Adopted;
@@ -31,14 +28,7 @@ public record AdoptedText(LiveSwarm live, SortedMap<Address, String> hosts) {
                 .forEach((_, own) ->
                         own.forEach(each -> text.append(taken(each.address().toString(), each.id()))));
         live.objects().forEach(each -> text.append(taken(each.address().toString(), each.id())));
-        return laidOut("adopted.hcl", text.toString());
-    }
-
-    /** Lays a text out that skep itself wrote. */
-    public static String laidOut(String name, String text) {
-        Diagnostics problems = new Diagnostics();
-        return Formatter.format(new SourceFile(name, text), problems)
-                .orElseThrow(() -> new UserError("Cannot write " + name + ": " + problems.list()));
+        return GeneratedHcl.format("adopted.hcl", text.toString());
     }
 
     private static String taken(String to, String id) {

@@ -1,6 +1,7 @@
 package io.skep.cli.adopt;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
@@ -37,7 +38,7 @@ public record HostEdits(SortedMap<Address, List<Adopted>> blocks) {
             if (file.name().endsWith(".hcl")) {
                 String text = edited(file, byName);
                 if (!text.equals(file.text())) {
-                    changed.put(file.name(), AdoptedText.laidOut(file.name(), text));
+                    changed.put(file.name(), GeneratedHcl.format(file.name(), text));
                 }
             }
         }

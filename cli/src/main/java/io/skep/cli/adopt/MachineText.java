@@ -1,5 +1,6 @@
 package io.skep.cli.adopt;
 
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.text.value.ValueText;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record MachineText(String user, Optional<String> key, int port, Optional<
             knownHosts.ifPresent(file -> line(text, "known_hosts", ValueText.quoted(file)));
             text.append("}\n}\n");
         });
-        return AdoptedText.laidOut("hosts.hcl", text.toString());
+        return GeneratedHcl.format("hosts.hcl", text.toString());
     }
 
     /** A label for a machine of this host name that no other one has. */

@@ -95,7 +95,7 @@ final class Applying {
         SshConfig ssh = new SshConfig(work.skep());
         try {
             ssh.write(outcome.state());
-            new DockerContexts(work.skep()).follow(outcome.state());
+            TlsEngines.contexts(work.skep()).follow(outcome.state(), TlsEngines.lookup(work.skep()));
         } catch (UncheckedIOException | UserError unwritable) {
             // The cluster is as asked for; only a convenience is missing.
             work.report()

@@ -10,7 +10,7 @@ import io.skep.provision.tls.ClientType;
 import java.nio.file.Path;
 
 /** Relates the files in a workspace's data directory to hosts, the CA and its clients. */
-record CheckoutKeys(Path dataDirectory) implements KeyUsage {
+public record CheckoutKeys(Path dataDirectory) implements KeyUsage {
     @Override
     public boolean hasCurrentCa(State state) {
         return Authority.isCurrent(dataDirectory, state);

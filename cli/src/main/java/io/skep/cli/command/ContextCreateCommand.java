@@ -41,11 +41,11 @@ public final class ContextCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Skep skep = Skep.of(spec);
-        TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+        TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         String topology =
                 skep.state().map(State::topology).orElseThrow(() -> new UserError("Nothing is recorded here yet"));
         String chosen = name == null ? topology + "-" + engine.name() : name;
-        new DockerContexts(skep).create(chosen, engine);
+        TlsEngines.contexts(skep).create(chosen, engine);
         skep.around()
                 .out()
                 .println("The context \"" + chosen + "\" is made. To use it, type:\n  docker context use " + chosen);

@@ -25,7 +25,7 @@ public final class ContextRmCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Skep skep = Skep.of(spec);
-        new DockerContexts(skep).remove(name);
+        TlsEngines.contexts(skep).remove(name);
         skep.around().out().println("The context \"" + name + "\" is removed.");
         return ExitCode.SUCCESS.number();
     }

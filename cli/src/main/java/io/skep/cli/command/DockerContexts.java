@@ -1,30 +1,28 @@
 package io.skep.cli.command;
 
-import io.skep.cli.Skep;
-import io.skep.cli.show.Json;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.State;
+import io.skep.plans.state.form.Sha256;
 import io.skep.provision.tls.PrivateFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Contexts of the {@code docker} command, each for one engine and one client, in the store of that command. Which of them are ours is listed in
  * skep's own folder: every apply lets them follow what was renewed, and removes those whose engine or client is gone.
  */
-final class DockerContexts {
+public final class DockerContexts {
 
     private static final List<String> FILES = List.of("ca.pem", "cert.pem", "key.pem");
     private static final String META = "meta.json";
 
-    private final Skep skep;
+    private final Path dataDirectory;
+    private final Map<String, String> environment;
     private final Path list;
 
     /** One of ours. */
@@ -35,13 +33,14 @@ final class DockerContexts {
         }
     }
 
-    DockerContexts(Skep skep) {
-        this.skep = skep;
-        this.list = skep.ownFolder().resolve("contexts");
+    public DockerContexts(Path dataDirectory, Map<String, String> environment) {
+        this.dataDirectory = dataDirectory;
+        this.environment = environment;
+        this.list = dataDirectory.resolve("contexts");
     }
 
     /** Makes one, or makes ours of that name anew; fails where somebody else has made one of that name. */
-    void create(String name, TlsEngine engine) {
+    public void create(String name, TlsEngine engine) {
         if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
             throw new UserError("\"" + name + "\" cannot be the name of a context: letters, digits, _ . + and -.");
         }
@@ -58,7 +57,7 @@ final class DockerContexts {
     }
 
     /** Removes one of ours. */
-    void remove(String name) {
+    public void remove(String name) {
         List<Ours> others = new ArrayList<>(ours());
         if (!others.removeIf(each -> each.name().equals(name))) {
             throw new UserError("skep made no context \"" + name + "\" here."
@@ -74,7 +73,7 @@ final class DockerContexts {
     }
 
     /** After an apply: they follow. */
-    void follow(State state) {
+    public void follow(State state, TlsEngineLookup engines) {
         List<Ours> all = ours();
         if (all.isEmpty()) {
             return;
@@ -82,7 +81,7 @@ final class DockerContexts {
         List<Ours> left = new ArrayList<>();
         for (Ours each : all) {
             try {
-                put(each.name(), TlsEngine.of(skep, state, Optional.of(each.host()), Optional.of(each.client())));
+                put(each.name(), engines.find(state, Optional.of(each.host()), Optional.of(each.client())));
                 left.add(each);
             } catch (UserError gone) {
                 take(each.name());
@@ -99,13 +98,14 @@ final class DockerContexts {
         }
         PrivateFiles.write(
                 meta(name).resolve(META),
-                Json.text(Map.of(
-                        "Name",
-                        name,
-                        "Metadata",
-                        Map.of("Description", "Made by skep for " + engine.client() + " on " + engine.name()),
-                        "Endpoints",
-                        Map.of("docker", Map.of("Host", engine.endpoint(), "SkipTLSVerify", false)))));
+                JsonMapper.shared()
+                        .writeValueAsString(Map.of(
+                                "Name",
+                                name,
+                                "Metadata",
+                                Map.of("Description", "Made by skep for " + engine.client() + " on " + engine.name()),
+                                "Endpoints",
+                                Map.of("docker", Map.of("Host", engine.endpoint(), "SkipTLSVerify", false)))));
     }
 
     private void take(String name) {
@@ -126,7 +126,7 @@ final class DockerContexts {
 
     private void write(List<Ours> all) {
         if (all.isEmpty()) {
-            PrivateFiles.remove(skep.ownFolder(), String.valueOf(list.getFileName()));
+            PrivateFiles.remove(dataDirectory, String.valueOf(list.getFileName()));
         } else {
             PrivateFiles.write(
                     list, String.join("\n", all.stream().map(Ours::line).toList()) + "\n");
@@ -143,7 +143,6 @@ final class DockerContexts {
 
     /** Where the docker command keeps them: the folder {@code DOCKER_CONFIG}, else {@code .docker} in the home folder. */
     private Path store() {
-        Map<String, String> environment = skep.around().environment();
         String said = environment.getOrDefault("DOCKER_CONFIG", "");
         String home = environment.getOrDefault("HOME", "");
         if (said.isEmpty() && home.isEmpty()) {
@@ -155,11 +154,6 @@ final class DockerContexts {
 
     /** As the docker command names the folders of a context. */
     private static String id(String name) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
-        }
+        return Sha256.hex(name.getBytes(StandardCharsets.UTF_8));
     }
 }

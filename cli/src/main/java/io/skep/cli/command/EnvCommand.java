@@ -59,7 +59,7 @@ public final class EnvCommand implements Callable<Integer> {
                 out.println(chosen.unset(name));
             }
         } else {
-            TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+            TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
             out.println(chosen.set("DOCKER_TLS_VERIFY", "1"));
             out.println(chosen.set("DOCKER_HOST", engine.endpoint()));
             out.println(chosen.set("DOCKER_CERT_PATH", engine.files().toString()));

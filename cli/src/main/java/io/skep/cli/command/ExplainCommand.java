@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.FieldsText;
@@ -8,6 +7,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.Spelling;
 import io.skep.plans.topology.BlockType;
 import java.util.Collection;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
     private static UserError unknown(String word, String within, Collection<String> known) {
         return new UserError("There is no \"" + word + "\" in " + within + "."
-                + ClosestWord.to(word, known)
+                + Spelling.closest(word, known)
                         .map(near -> " Did you mean \"" + near + "\"?")
                         .orElse("")
                 + " Valid names: " + String.join(", ", known));

@@ -8,17 +8,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** The files that a command writes into a topology's folder, never over what somebody else wrote. */
-record FolderFiles(Path folder) {
+public record FolderFiles(Path folder) {
 
     /** Fails where there is a file of that name already. */
-    void refuse(String name) {
+    public void refuse(String name) {
         if (Files.exists(folder.resolve(name))) {
             throw new UserError("There is a file " + name + " already. Remove it, or name another one");
         }
     }
 
     /** Writes a new file. */
-    void write(String name, String text) {
+    public void write(String name, String text) {
         try {
             Files.writeString(folder.resolve(name), text, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         } catch (IOException failed) {
@@ -27,11 +27,11 @@ record FolderFiles(Path folder) {
     }
 
     /** Gives a file that is there another text. */
-    void rewrite(String name, String text) {
+    public void rewrite(String name, String text) {
         SourceRewrite.write(folder.resolve(name), text);
     }
 
-    void remove(String name) {
+    public void remove(String name) {
         try {
             Files.deleteIfExists(folder.resolve(name));
         } catch (IOException failed) {

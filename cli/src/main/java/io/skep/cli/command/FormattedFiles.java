@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds and reads what {@code skep fmt} is to lay out. */
-final class FormattedFiles {
-    static final String VARIABLES = ".skepvars";
+public final class FormattedFiles {
+    public static final String VARIABLES = ".skepvars";
     private static final String TOPOLOGY = ".hcl";
 
     /**
@@ -31,12 +31,12 @@ final class FormattedFiles {
      * @param written what the file holds, with its byte order mark
      * @param formatted empty where it has errors
      */
-    record Outcome(SourceFile source, String written, Optional<String> formatted, List<Diagnostic> problems) {}
+    public record Outcome(SourceFile source, String written, Optional<String> formatted, List<Diagnostic> problems) {}
 
     private FormattedFiles() {}
 
     /** The files named and those in the folders named, in the order of their names; without any name those of the folder. */
-    static SortedSet<Path> below(Path folder, Collection<String> targets, boolean recursive) {
+    public static SortedSet<Path> below(Path folder, Collection<String> targets, boolean recursive) {
         SortedSet<Path> found = new TreeSet<>();
         Collection<String> wanted = targets.isEmpty() ? List.of("") : targets;
         for (String target : wanted) {
@@ -76,7 +76,7 @@ final class FormattedFiles {
         return file.toString().endsWith(TOPOLOGY) || file.toString().endsWith(VARIABLES);
     }
 
-    static Outcome format(Path file, String name) {
+    public static Outcome format(Path file, String name) {
         try {
             return format(name, UserFiles.bytes(file));
         } catch (IOException failed) {
@@ -85,7 +85,7 @@ final class FormattedFiles {
     }
 
     /** Lays out the text of a file that has been read already. */
-    static Outcome format(SourceFile source) {
+    public static Outcome format(SourceFile source) {
         return format(source, source.text());
     }
 
@@ -102,7 +102,7 @@ final class FormattedFiles {
         return new Outcome(source, written, formatted, problems.list());
     }
 
-    static SourceFile read(InputStream input) {
+    public static SourceFile read(InputStream input) {
         try {
             return new SourceFile("<stdin>", text("<stdin>", UserFiles.bytes(input)));
         } catch (IOException failed) {

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The recorded hosts that were typed, by name or address. */
-final class HostsNamed {
+public final class HostsNamed {
 
     private HostsNamed() {}
 
     /** All of them; one that is not recorded is an error that names those that are. */
-    static SortedSet<Address> of(Window window, Collection<String> names) {
+    public static SortedSet<Address> of(Window window, Collection<String> names) {
         Collection<Address> known = window.outputs("host").keySet();
         SortedSet<Address> hosts = new TreeSet<>();
         for (String name : names) {

@@ -1,10 +1,10 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.cli.Skep;
 import io.skep.cli.init.Example;
 import io.skep.cli.init.ExampleWriter;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.Spelling;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ record InitExample(Skep skep) {
 
     private static UserError unknown(String name) {
         List<String> names = Example.ALL.stream().map(Example::name).toList();
-        String suggestion = ClosestWord.to(name, names)
+        String suggestion = Spelling.closest(name, names)
                 .map(closest -> " Did you mean \"" + closest + "\"?")
                 .orElse("");
         return new UserError("There is no example \"" + name + "\"." + suggestion + "\n\n" + catalog());

@@ -1,10 +1,10 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.state.State;
+import io.skep.plans.text.value.Spelling;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -29,7 +29,7 @@ record KnownHost(String name, Recorded recorded) {
                 .map(each -> new KnownHost(each.getKey(), each.getValue()))
                 .findFirst()
                 .orElseThrow(() -> new UserError("There is no host " + typed + "."
-                        + ClosestWord.to(typed, hosts.keySet())
+                        + Spelling.closest(typed, hosts.keySet())
                                 .map(word -> " Did you mean " + word + "?")
                                 .orElse(" There are: " + String.join(", ", hosts.keySet()))));
     }

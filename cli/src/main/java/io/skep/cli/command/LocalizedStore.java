@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A store whose states have this user's paths to local files. See {@link io.skep.drivers.HostPaths}. */
-record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
+/** A store whose states have this user's paths to local files.  */
+public record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
     @Override
     public Optional<State> load() {
         return store.load().map(localize);

@@ -20,10 +20,10 @@ import java.util.TreeSet;
  * A lost state as far as the marks of its hosts tell it. What is done to it is written nowhere: after a kill the hosts that are left tell what is
  * left to do.
  */
-record LostState(State state) implements StateStore {
+public record LostState(State state) implements StateStore {
 
     /** The state of this lineage that such hosts belong to. */
-    static LostState of(String topology, String lineage, List<MarkedHosts.Host> hosts) {
+    public static LostState of(String topology, String lineage, List<MarkedHosts.Host> hosts) {
         State state = new State(lineage, 0, topology, new TreeMap<>(), new TreeMap<>());
         for (MarkedHosts.Host host : hosts) {
             Owned owned = host.owned();
@@ -37,7 +37,7 @@ record LostState(State state) implements StateStore {
      * A setting in which this is the state. What drivers keep beside it, such as the key of their logins, is the topology's, whose own hosts may
      * need it: these hosts get a folder of their own.
      */
-    Setting in(Setting setting) {
+    public Setting in(Setting setting) {
         return setting.keptIn(this, setting.ownFolder().resolve("lost").resolve(state.lineage()));
     }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes a name into the {@code skep} block of a topology that has none. */
-final class NameDeclaration {
+public final class NameDeclaration {
 
     /** A block that contains a {@code state} block always spans several lines. */
     private static final Pattern HEADER = Pattern.compile("(?m)^[ \\t]*skep[ \\t]*\\{[ \\t]*(?:(?:#|//).*)?(\\R)");
@@ -20,7 +20,7 @@ final class NameDeclaration {
     private NameDeclaration() {}
 
     /** Returns the name of the changed file. Unless exactly one line can be the block's header, the user is asked to add the name. */
-    static String add(Path directory, String name) {
+    public static String add(Path directory, String name) {
         SortedMap<Path, String> texts = hclFiles(directory);
         texts.values().removeIf(text -> !HEADER.matcher(text).find());
         if (texts.size() != 1

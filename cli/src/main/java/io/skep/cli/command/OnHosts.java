@@ -17,28 +17,28 @@ import java.util.concurrent.Semaphore;
  *
  * @param limit on how many hosts it runs at once
  */
-record OnHosts(Reach reach, int limit) {
+public record OnHosts(Reach reach, int limit) {
 
     /** How it ended on a host: with an exit status, or not at all, and why. */
-    record Ending(Address host, Optional<Integer> exit, String why) {
-        boolean ok() {
+    public record Ending(Address host, Optional<Integer> exit, String why) {
+        public boolean ok() {
             return exit.filter(status -> status == 0).isPresent();
         }
 
         /** {@code exit code 3}, {@code no route to host}. */
-        String words() {
+        public String words() {
             return exit.map(status -> status == 0 ? "done" : "exit code " + status)
                     .orElse(why);
         }
     }
 
     /** Who hears what is printed, from several threads. */
-    interface Hearing {
+    public interface Hearing {
         void line(Address host, boolean err, String text);
     }
 
     /** Runs it everywhere and waits for all; how it ended, in the order of the hosts. */
-    List<Ending> run(Collection<Address> hosts, Command command, Hearing hearing) throws InterruptedException {
+    public List<Ending> run(Collection<Address> hosts, Command command, Hearing hearing) throws InterruptedException {
         Map<Address, Ending> endings = new ConcurrentSkipListMap<>();
         Semaphore places = new Semaphore(limit);
         List<Thread> threads = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.Json;
@@ -9,6 +8,7 @@ import io.skep.cli.show.OutputText;
 import io.skep.cli.show.PlanJson;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.state.State;
+import io.skep.plans.text.value.Spelling;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -87,7 +87,7 @@ public final class OutputCommand implements Callable<Integer> {
         Value value = outputs.get(wanted);
         if (value == null) {
             throw new UserError("There is no output \"" + wanted + "\"."
-                    + ClosestWord.to(wanted, outputs.keySet())
+                    + Spelling.closest(wanted, outputs.keySet())
                             .map(close -> " Did you mean \"" + close + "\"?")
                             .orElse(" skep output shows all there are."));
         }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Binds a plan to the workspace that it was created in. The workspace is an input of the topology, so it is saved among the sources. */
-final class PlanWorkspace {
+public final class PlanWorkspace {
 
     /** No file of a topology has this name. Plans of the default workspace, and those of earlier releases, have no such source. */
     private static final String SOURCE = ".skep/workspace";
@@ -17,7 +17,7 @@ final class PlanWorkspace {
     private PlanWorkspace() {}
 
     /** Returns the topology with the workspace among its sources. */
-    static Topology recordIn(Topology topology, Workspace workspace) {
+    public static Topology recordIn(Topology topology, Workspace workspace) {
         if (workspace.isDefault()) {
             return topology;
         }
@@ -34,7 +34,7 @@ final class PlanWorkspace {
     }
 
     /** Fails with {@link StalePlan} unless the plan belongs to the workspace of these settings. */
-    static void check(Plan plan, StateSettings selected, String typed) {
+    public static void check(Plan plan, StateSettings selected, String typed) {
         String workspace =
                 Optional.ofNullable(plan.sources().get(SOURCE)).orElseGet(() -> fromName(plan.topology(), selected));
         if (!workspace.equals(selected.workspace())) {

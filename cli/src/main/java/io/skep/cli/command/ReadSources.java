@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
  * the blocks around a place, which takes time, so only when a diagnostic is shown. Only HCL nests blocks as people see
  * them.
  */
-final class ReadSources implements Sources {
+public final class ReadSources implements Sources {
     private final List<SourceFile> files;
     private @Nullable Documents documents;
 
-    ReadSources(List<SourceFile> files) {
+    public ReadSources(List<SourceFile> files) {
         this.files = List.copyOf(files);
     }
 
     /** The files that a plan was made from. */
-    static Sources of(Plan plan) {
+    public static Sources of(Plan plan) {
         return new ReadSources(plan.sources().entrySet().stream()
                 .map(file -> new SourceFile(file.getKey().replaceFirst("^\\./", ""), file.getValue()))
                 .toList());

@@ -1,18 +1,18 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
+import io.skep.plans.text.value.Spelling;
 import java.util.List;
 import java.util.Optional;
 
 /** The addresses in a state that a word on the command line means. */
-final class RecordedAddresses {
+public final class RecordedAddresses {
     private RecordedAddresses() {}
 
     /** One address, all instances of {@code kind.name}, or all in {@code module.name}; an error where nothing is recorded of it. */
-    static List<Address> meantBy(String typed, State state) {
+    public static List<Address> meantBy(String typed, State state) {
         List<Address> meant = state.resources().keySet().stream()
                 .filter(address -> address.toString().equals(typed)
                         || address.isBelow(typed)
@@ -20,7 +20,7 @@ final class RecordedAddresses {
                 .toList();
         if (meant.isEmpty()) {
             throw new UserError("Nothing is recorded of " + typed + "."
-                    + ClosestWord.to(
+                    + Spelling.closest(
                                     typed,
                                     state.resources().keySet().stream()
                                             .map(Address::toString)
@@ -36,7 +36,7 @@ final class RecordedAddresses {
     }
 
     /** A new address as typed. */
-    static Address parsed(String typed) {
+    public static Address parsed(String typed) {
         try {
             return Address.parse(typed);
         } catch (IllegalArgumentException wrong) {

@@ -16,10 +16,10 @@ import java.nio.file.attribute.PosixFileAttributes;
  * Replaces the text of a file the user wrote: whatever happens there is the old text or the new, never a part. Its mode, owner and group
  * stay, and so does a symbolic link that leads to it.
  */
-final class SourceRewrite {
+public final class SourceRewrite {
     private SourceRewrite() {}
 
-    static void write(Path link, String text) {
+    public static void write(Path link, String text) {
         try {
             Path file = link.toRealPath();
             if (!Files.isWritable(file)) {

@@ -20,7 +20,8 @@ import java.util.SortedMap;
  * @param knownHosts where {@link #keys} will stand
  * @param file where {@link #config} is written
  */
-record SshConfigText(SortedMap<String, Endpoint> endpoints, Map<String, String> names, Path knownHosts, Path file) {
+public record SshConfigText(
+        SortedMap<String, Endpoint> endpoints, Map<String, String> names, Path knownHosts, Path file) {
 
     private static final String LEGACY = """
               HostKeyAlgorithms +ssh-rsa
@@ -31,14 +32,14 @@ record SshConfigText(SortedMap<String, Endpoint> endpoints, Map<String, String> 
             """;
 
     /** The configuration; empty where there is no host. */
-    String config() {
+    public String config() {
         StringBuilder text = new StringBuilder();
         endpoints.forEach((name, endpoint) -> section(text, SshSyntax.alias(name), endpoint));
         return text.toString();
     }
 
     /** The host keys. */
-    String keys() {
+    public String keys() {
         StringBuilder text = new StringBuilder();
         endpoints.values().forEach(endpoint -> key(text, endpoint));
         return text.toString();

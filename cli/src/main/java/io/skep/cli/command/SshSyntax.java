@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Writes text so that OpenSSH reads it as one literal value. See ssh_config(5). */
-final class SshSyntax {
+public final class SshSyntax {
     private static final String NOT_IN_NAME = "^-|[^\\p{L}\\p{N}_.+-]";
 
     private SshSyntax() {}
@@ -16,7 +16,7 @@ final class SshSyntax {
      * Returns the name under which ssh knows a host. {@code Host} takes patterns and has no escapes, so other characters are replaced, and a digest
      * keeps different names apart.
      */
-    static String alias(String name) {
+    public static String alias(String name) {
         String safe = name.replaceAll(NOT_IN_NAME, "_");
         return safe.equals(name) && !name.isEmpty()
                 ? name

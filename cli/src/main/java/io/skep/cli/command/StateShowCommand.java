@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import io.skep.cli.ClosestWord;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.Paint;
@@ -9,6 +8,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.state.State;
+import io.skep.plans.text.value.Spelling;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -44,7 +44,7 @@ public final class StateShowCommand implements Callable<Integer> {
 
     private UserError unknown(SortedMap<Address, Recorded> resources) {
         return new UserError("Nothing is recorded of " + wanted + "."
-                + ClosestWord.to(
+                + Spelling.closest(
                                 wanted,
                                 resources.keySet().stream()
                                         .map(Address::toString)

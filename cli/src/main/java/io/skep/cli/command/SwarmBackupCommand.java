@@ -65,7 +65,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         try {
             BackupSource source =
                     BackupSource.of(operating.survey(state.get()).window(), Optional.ofNullable(host), operating.now());
-            refuseAlone(source, work.skep().typed());
+            source.requireSafeToStop(alone, work.skep().typed());
             String typed = typed(work);
             Optional<ExitCode> failed = operating.carriedOut(
                     Disasters.backup(source.address(), source.facts().node(), operating.stamp(), alone), typed);
@@ -91,19 +91,6 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                 + " may be there still. It holds the swarm's keys: the next backup of that manager removes it, or you do.";
     }
 
-    private void refuseAlone(BackupSource source, String typed) {
-        if (source.managers() < 3 && !alone) {
-            throw new UserError("The swarm has " + source.managers()
-                    + (source.managers() == 1 ? " manager" : " managers")
-                    + ": while the engine of one is stopped for a backup there is no majority, and what runs on it"
-                    + " stops. To have it done all the same, type: " + typed + " swarm backup -without-majority");
-        }
-        if (source.managers() < 3 && source.facts().autolocked()) {
-            throw new UserError("The swarm is autolocked and has " + source.managers()
-                    + " managers: nobody could unlock one whose engine was stopped. Nothing was done.");
-        }
-    }
-
     private ExitCode fetched(Work work, Operating operating, BackupSource source, Sealing sealing, String typed)
             throws RemoteException, InterruptedException {
         State state = work.store().load().orElseThrow();
@@ -112,24 +99,17 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         Path file = out == null
                 ? work.ownFolder().resolve("backups").resolve(state.topology() + "-" + operating.stamp() + ".backup")
                 : work.skep().directory().resolve(out);
-        byte[] archive;
+        int bytes;
         try {
-            archive = survey.window()
-                    .look(address.as("host"))
-                    .download(Disasters.archive(source.root()))
-                    .orElseThrow(() -> new RemoteException(address.label() + ": the archive is gone already", true));
-            BackupFile backup = new BackupFile(source.with(archive), archive);
-            backup.check("The archive that " + address.label() + " made");
-            backup.write(file, sealing);
-            BackupFile.read(file, sealing);
+            bytes = source.download(survey.window(), file, sealing);
         } catch (RemoteException | RuntimeException failed) {
             operating.say(mayStay(source));
             throw failed;
         }
         Optional<ExitCode> failed = operating.carriedOut(Disasters.fetched(address), typed);
         failed.ifPresent(_ -> operating.say(mayStay(source)));
-        operating.say("\nBackup of " + source.facts().cluster() + ", " + archive.length / 1024
-                + " kB, encrypted and read back: " + work.skep().seenFromShell(file));
+        operating.say("\nBackup of " + source.facts().cluster() + ", " + bytes / 1024 + " kB, encrypted and read back: "
+                + work.skep().seenFromShell(file));
         if (source.facts().autolocked()) {
             operating.say(
                     "The swarm is autolocked, so skep swarm restore refuses this backup: docs/guides/disaster-recovery.md.");

@@ -2,13 +2,10 @@ package io.skep.cli.command;
 
 import io.skep.cli.ExitCode;
 import io.skep.plans.apply.Step;
-import io.skep.plans.apply.Window;
-import io.skep.plans.failure.UserError;
 import io.skep.plans.plan.Survey;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
-import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.disaster.BackupFacts;
 import io.skep.swarm.disaster.BackupFile;
 import io.skep.swarm.disaster.Destination;
@@ -62,11 +59,11 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        refuse(backup.facts(), state.get());
+        backup.facts().requireRestorable(state.get());
         String typed = work.skep().typed() + " swarm restore " + file + " -host='" + host + "' -disaster";
         try {
             Survey survey = operating.survey(state.get());
-            refuseOther(backup.facts(), survey.window());
+            backup.facts().requireSameSwarm(survey.window());
             Destination destination = Destination.of(
                     survey.window(), String.valueOf(host), backup.facts().sha256());
             operating.say(told(backup.facts(), destination.host()));
@@ -91,27 +88,6 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         } catch (RemoteException silent) {
             operating.say("Nothing was restored: " + silent.getMessage());
             return ExitCode.FAILED;
-        }
-    }
-
-    private static void refuse(BackupFacts facts, State state) {
-        if (!facts.lineage().equals(state.lineage())) {
-            throw new UserError("The backup is of the swarm of another state (lineage " + facts.lineage()
-                    + ", topology " + facts.topology() + "), whose mark its objects bear. Bring that state back first:"
-                    + " a copy by skep state push, or by skep recover -lineage=" + facts.lineage() + ".");
-        }
-        if (facts.autolocked()) {
-            throw new UserError("The backup is of an autolocked swarm, and no engine can go on from one alone"
-                    + " (moby/moby#36852). Turn autolock off before a backup is taken, and on again after it.");
-        }
-    }
-
-    private static void refuseOther(BackupFacts facts, Window window) {
-        Optional<String> other = Cluster.id(window).filter(id -> !id.equals(facts.cluster()));
-        if (other.isPresent()) {
-            throw new UserError("The backup is of the swarm " + facts.cluster() + ", but the recorded one is "
-                    + other.get() + ", which was begun later. To go back to the older one, bring the state of that time"
-                    + " back first: skep state push COPY.");
         }
     }
 

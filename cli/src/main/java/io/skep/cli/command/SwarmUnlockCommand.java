@@ -1,22 +1,12 @@
 package io.skep.cli.command;
 
 import io.skep.cli.ExitCode;
-import io.skep.plans.apply.Reach;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
 import io.skep.swarm.cluster.Autolock;
-import io.skep.swarm.cluster.Engines;
-import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.engineapi.EngineApi;
-import io.skep.swarm.engineapi.EngineError;
-import io.skep.swarm.engineapi.Json;
-import io.skep.swarm.engineapi.Route;
-import java.util.ArrayList;
-import java.util.List;
+import io.skep.swarm.disaster.ManagerUnlocker;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,30 +32,16 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        Reach reach = operating.reach(state.get());
-        SortedSet<Address> managers = reach.window().having("node", "role", "manager");
-        List<String> failed = new ArrayList<>();
-        int unlocked = 0;
-        for (Address manager : managers) {
-            try {
-                EngineApi engine = Engines.act(reach.connect(manager.as("host")), manager);
-                if (Membership.of(engine).locked()) {
-                    engine.post(Route.to("/swarm/unlock"), Json.object().put("UnlockKey", key(work, manager)));
-                    operating.say(manager.label() + " is unlocked.");
-                    unlocked++;
-                }
-            } catch (EngineError refused) {
-                failed.add(manager.label() + ": the key in " + KEY + " does not open it (" + refused.words() + ")");
-            } catch (RemoteException silent) {
-                failed.add(String.valueOf(silent.getMessage()));
-            }
-        }
-        if (!failed.isEmpty()) {
-            operating.refuse("Not every manager could be unlocked: " + String.join("; ", failed));
+        ManagerUnlocker.UnlockResult result = ManagerUnlocker.unlockAll(
+                operating.reach(state.get()),
+                manager -> key(work, manager),
+                manager -> operating.say(manager.label() + " is unlocked."));
+        if (!result.failures().isEmpty()) {
+            operating.refuse("Not every manager could be unlocked: " + String.join("; ", result.failures()));
             return ExitCode.FAILED;
         }
         operating.say(
-                unlocked == 0
+                result.unlocked() == 0
                         ? "No manager is locked. There is nothing to do."
                         : "To see whether all is well, type: " + work.skep().typed() + " status");
         return ExitCode.SUCCESS;

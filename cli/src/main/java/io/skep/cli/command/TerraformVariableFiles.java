@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the variable files that Terraform would load by itself and skep does not. */
-final class TerraformVariableFiles {
+public final class TerraformVariableFiles {
 
     private static final Pattern AUTOMATIC = Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
 
     private TerraformVariableFiles() {}
 
     /** Warns about each that was not given with {@code -var-file}. In a directory with {@code .tf} files, they are Terraform's own. */
-    static List<Diagnostic> warnings(Path directory, List<Given> given) {
+    public static List<Diagnostic> warnings(Path directory, List<Given> given) {
         List<String> names = names(directory);
         if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
             return List.of();

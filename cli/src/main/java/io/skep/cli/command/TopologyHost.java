@@ -124,7 +124,7 @@ public final class TopologyHost implements MachineLook {
 
     private TlsEngine engine(Machine machine) {
         try {
-            return TlsEngine.of(skep, Optional.of(machine.name()), Optional.empty());
+            return TlsEngines.find(skep, Optional.of(machine.name()), Optional.empty());
         } catch (UserError none) {
             throw MachineError.failed(String.valueOf(none.getMessage()));
         }

@@ -15,12 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Computes values again in the topology's language. Sensitive variables, the environment and programs are read when one is needed for the first time. */
-final class TopologyResolving implements Resolving {
+public final class TopologyResolving implements Resolving {
     private final Functions functions;
     private final Supplier<SortedMap<String, Value>> reading;
     private Optional<Map<String, Value>> variables = Optional.empty();
 
-    TopologyResolving(Path folder, Map<String, String> environment, Supplier<SortedMap<String, Value>> reading) {
+    public TopologyResolving(Path folder, Map<String, String> environment, Supplier<SortedMap<String, Value>> reading) {
         this.functions = Functions.in(folder, new ThisMachine(environment, folder));
         this.reading = reading;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A store whose lock the user has renounced with {@code -lock=false}. */
-record Unlocked(StateStore store) implements StateStore {
+public record Unlocked(StateStore store) implements StateStore {
     @Override
     public Optional<State> load() {
         return store.load();

@@ -9,7 +9,6 @@ import io.skep.plans.plan.Plan;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.state.State;
 import io.skep.plans.text.Diagnostic;
-import io.skep.plans.text.Sources;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Topology;
 import java.util.ArrayList;
@@ -24,10 +23,10 @@ import java.util.stream.Stream;
  * Guards a destroy whose state was never applied. That state may stand in for a lost one, and "no changes" would then suggest that the
  * cluster is gone.
  */
-record UnrecordedResources(Setting setting, Topology topology, String typed) {
+public record UnrecordedResources(Setting setting, Topology topology, String typed) {
 
-    /** Fails if hosts are tagged with this topology's name. Warns about resources whose driver cannot list them. */
-    void check(Plan plan, Report report) throws InterruptedException {
+    /** Fails if hosts are tagged with this topology's name. Returns warnings about resources whose driver cannot list them. */
+    public List<Diagnostic> check(Plan plan) throws InterruptedException {
         State empty = LostState.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
                 .flatMap(resource -> resource.address().kind().equals("host")
@@ -54,7 +53,7 @@ record UnrecordedResources(Setting setting, Topology topology, String typed) {
                                         + " recover` first."));
                     }
                 });
-        report.diagnostics(warnings, Sources.NONE);
+        return warnings;
     }
 
     private String refusal(List<MarkedHosts.Host> hosts) {

@@ -60,7 +60,7 @@ public final class ValidateCommand implements Callable<Integer> {
         Sources sources = project.sources();
         if (!noTests) {
             TestFiles found = TestFiles.read(skep.directory(), tests, List.of());
-            problems.addAll(found.allProblems(project));
+            problems.addAll(found.allProblems(project.topology(), project.reader(), project.policies()));
             sources = sources.or(found.sources());
         }
         boolean valid = valid(problems);

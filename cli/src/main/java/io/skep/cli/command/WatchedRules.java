@@ -8,19 +8,19 @@ import io.skep.plans.text.Severity;
 import java.util.List;
 
 /** The rules of the rooms, and whether one of them refused the plan: that has an exit code of its own. */
-final class WatchedRules {
+public final class WatchedRules {
     private final List<OrderRule> rules;
     private boolean refused;
 
-    WatchedRules(List<OrderRule> rules) {
+    public WatchedRules(List<OrderRule> rules) {
         this.rules = rules.stream().<OrderRule>map(Watched::new).toList();
     }
 
-    List<OrderRule> list() {
+    public List<OrderRule> list() {
         return rules;
     }
 
-    boolean refused() {
+    public boolean refused() {
         return refused;
     }
 

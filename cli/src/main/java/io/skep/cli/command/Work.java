@@ -24,6 +24,7 @@ import io.skep.plans.resource.Types;
 import io.skep.plans.state.StateStore;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Severity;
+import io.skep.plans.text.Sources;
 import io.skep.plans.text.eval.function.JsonReading;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.topology.Topology;
@@ -235,8 +236,8 @@ final class Work implements AutoCloseable {
                 && planning.plan()
                         .filter(plan -> plan.serial() == 0 && plan.empty())
                         .isPresent()) {
-            new UnrecordedResources(setting, topology, skep.typed())
-                    .check(planning.plan().orElseThrow(), report);
+            UnrecordedResources unrecorded = new UnrecordedResources(setting, topology, skep.typed());
+            report.diagnostics(unrecorded.check(planning.plan().orElseThrow()), Sources.NONE);
         }
         planning.plan().ifPresent(this::requireKeys);
         return planning.plan().filter(plan -> keepsPolicies(plan, project));

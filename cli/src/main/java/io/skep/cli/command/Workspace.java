@@ -25,7 +25,7 @@ public record Workspace(String name, Path own) {
     /** The environment's variable that names the workspace. */
     public static final String VARIABLE = "SKEP_WORKSPACE";
 
-    static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,30}");
 
@@ -37,7 +37,7 @@ public record Workspace(String name, Path own) {
     }
 
     /** The one of a name; fails where it cannot be a name. */
-    static Workspace of(String name, Path own) {
+    public static Workspace of(String name, Path own) {
         if (!NAME.matcher(name).matches()) {
             throw new UserError(
                     "\"" + name + "\" cannot be the name of a workspace: up to 31 letters, digits, _ and -.");
@@ -50,12 +50,12 @@ public record Workspace(String name, Path own) {
         return name.equals(DEFAULT) ? own : all().resolve(name);
     }
 
-    boolean isDefault() {
+    public boolean isDefault() {
         return name.equals(DEFAULT);
     }
 
     /** Returns the workspaces that have a directory in this checkout, in order. */
-    SortedSet<String> names() {
+    public SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>();
         names.add(DEFAULT);
         if (Files.isDirectory(all())) {
@@ -69,7 +69,7 @@ public record Workspace(String name, Path own) {
     }
 
     /** Makes it where it is not there, and the one in use from now on. */
-    void select() {
+    public void select() {
         try {
             Files.createDirectories(folder());
             Path chosen = Files.createTempFile(own, "workspace", ".new");
@@ -85,7 +85,7 @@ public record Workspace(String name, Path own) {
     }
 
     /** Removes its folder with all that is in it. */
-    void delete() {
+    public void delete() {
         try {
             if (Files.exists(folder())) {
                 LocalFolder.remove(folder());

@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.Locale;
 
 /** Tells how far each file is: on a terminal in one line that moves on, else in one line when the file is copied. Used by one thread. */
-public final class CopyReport {
+public final class CopyReport implements CopyProgress {
 
     private static final Duration BETWEEN = Duration.ofMillis(200);
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
@@ -29,14 +29,16 @@ public final class CopyReport {
         this.clock = clock;
     }
 
-    void begins(Place from, Place to, long bytes) {
+    @Override
+    public void started(Place from, Place to, long bytes) {
         what = ControlCharacters.escape(from + " -> " + to);
         size = bytes;
         begun = clock.instant();
         told = begun;
     }
 
-    void copied(long bytes) {
+    @Override
+    public void copied(long bytes) {
         Instant now = clock.instant();
         if (moving && Duration.between(told, now).compareTo(BETWEEN) >= 0) {
             told = now;
@@ -46,7 +48,8 @@ public final class CopyReport {
         }
     }
 
-    void ends(long bytes) {
+    @Override
+    public void finished(long bytes) {
         double seconds =
                 Math.max(0.001, Duration.between(begun, clock.instant()).toMillis() / 1000.0);
         String pace = seconds >= 1 ? ", " + amount(Math.round(bytes / seconds)) + "/s" : "";

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param trees the files of a host, or of this machine for none
  * @param recursive whether folders are copied with what is in them
  */
-public record Copying(Function<Optional<String>, FileTree> trees, boolean recursive, CopyReport report) {
+public record Copying(Function<Optional<String>, FileTree> trees, boolean recursive, CopyProgress progress) {
 
     private static final int PIECE = 256 * 1024;
 
@@ -65,7 +65,7 @@ public record Copying(Function<Optional<String>, FileTree> trees, boolean recurs
         if (from.equals(to)) {
             throw new UserError(from + " is to be copied to itself.");
         }
-        report.begins(from, to, entry.size());
+        progress.started(from, to, entry.size());
         long copied = 0;
         try (InputStream in = tree(from).read(from.path());
                 OutputStream out = tree(to).write(to.path(), entry.mode())) {
@@ -73,10 +73,10 @@ public record Copying(Function<Optional<String>, FileTree> trees, boolean recurs
             for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
                 out.write(piece, 0, read);
                 copied += read;
-                report.copied(copied);
+                progress.copied(copied);
             }
         }
-        report.ends(copied);
+        progress.finished(copied);
     }
 
     private Optional<FileTree.Entry> at(Place place) {

@@ -28,7 +28,7 @@ public record Machine(
         return new Machine(hop.host(), hop.host(), hop.user(), key, hop.port().orElse(USUAL_PORT), Optional.empty());
     }
 
-    boolean usualPort() {
+    public boolean usualPort() {
         return port == USUAL_PORT;
     }
 

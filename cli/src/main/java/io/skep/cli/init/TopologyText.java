@@ -1,7 +1,7 @@
 package io.skep.cli.init;
 
-import io.skep.cli.adopt.AdoptedText;
 import io.skep.cli.adopt.MachineText;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.text.value.ValueText;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ public record TopologyText(List<Machine> machines, List<Machine> managers) {
             host(text, label, machine, waiting.remove(machine) ? "manager" : "worker");
         }
         text.append("swarm {}\n");
-        return AdoptedText.laidOut(file, text.toString());
+        return GeneratedHcl.format(file, text.toString());
     }
 
     private static void host(StringBuilder text, String label, Machine machine, String role) {

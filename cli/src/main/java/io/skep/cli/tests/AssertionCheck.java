@@ -10,20 +10,20 @@ import io.skep.plans.topology.Expressions;
 import java.util.Optional;
 
 /** Asks whether what a run asserts is so. */
-final class AssertionCheck {
+public final class AssertionCheck {
 
     private final Expressions expressions;
     private final Judgement judgement;
     private final boolean applied;
 
     /** @param applied whether the run has applied its plan */
-    AssertionCheck(Expressions expressions, Judgement judgement, boolean applied) {
+    public AssertionCheck(Expressions expressions, Judgement judgement, boolean applied) {
         this.expressions = expressions;
         this.judgement = judgement;
         this.applied = applied;
     }
 
-    void check(Assertion assertion) {
+    public void check(Assertion assertion) {
         Expression condition = assertion.condition();
         Optional<Value> value = value(condition).map(Opaque::revealed);
         if (value.isEmpty()) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gathers what happens in a run, and holds it against what the run expects to fail. */
-final class Judgement {
+public final class Judgement {
 
     private final List<Expectation> expectations;
     private final Collection<BlockType> types;
@@ -24,31 +24,31 @@ final class Judgement {
     private Verdict verdict = Verdict.PASS;
 
     /** @param types of blocks, which say which kinds of resources one address stands for */
-    Judgement(List<Expectation> expectations, Collection<BlockType> types) {
+    public Judgement(List<Expectation> expectations, Collection<BlockType> types) {
         this.expectations = expectations;
         this.types = types;
     }
 
-    Verdict verdict() {
+    public Verdict verdict() {
         return verdict;
     }
 
-    List<Diagnostic> said() {
+    public List<Diagnostic> said() {
         return said;
     }
 
     /** Whether it was played so far as it should be. */
-    boolean goesOn() {
+    public boolean goesOn() {
         return verdict != Verdict.ERROR;
     }
 
     /** What was expected and has failed, as it is written. */
-    String met() {
+    public String met() {
         return met.stream().map(Expectation::text).collect(Collectors.joining(", "));
     }
 
     /** Something that goes with no name; an error ends the run. */
-    void say(Diagnostic diagnostic) {
+    public void say(Diagnostic diagnostic) {
         said.add(diagnostic);
         if (diagnostic.severity() == Severity.ERROR) {
             verdict = verdict.and(Verdict.ERROR);
@@ -56,7 +56,7 @@ final class Judgement {
     }
 
     /** Something that is not as the test says; the run goes on. */
-    void fail(Diagnostic diagnostic) {
+    public void fail(Diagnostic diagnostic) {
         said.add(new Diagnostic(
                 Severity.ERROR,
                 diagnostic.summary(),
@@ -68,12 +68,12 @@ final class Judgement {
     }
 
     /** Whether the failure of something named, such as {@code check.odd}, is expected; it then counts as having happened. */
-    boolean expected(String name) {
+    public boolean expected(String name) {
         return meet(expectations.stream().filter(each -> each.text().equals(name)));
     }
 
     /** The same for a resource, which may be named by its block, or as the host that it is a part of. */
-    boolean expected(Address failed) {
+    public boolean expected(Address failed) {
         return meet(expectations.stream().filter(each -> stands(each, failed)));
     }
 
@@ -107,7 +107,7 @@ final class Judgement {
     }
 
     /** What was expected to fail and did not fails the run. */
-    void close() {
+    public void close() {
         expectations.stream()
                 .filter(each -> !met.contains(each))
                 .forEach(each -> fail(Diagnostic.error(

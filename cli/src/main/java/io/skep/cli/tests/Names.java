@@ -1,6 +1,5 @@
 package io.skep.cli.tests;
 
-import io.skep.cli.command.Project;
 import io.skep.cli.tests.TestRun.Expectation;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Range;
@@ -8,6 +7,7 @@ import io.skep.plans.text.syntax.Attribute;
 import io.skep.plans.text.value.Spelling;
 import io.skep.plans.topology.Policy;
 import io.skep.plans.topology.Topology;
+import io.skep.plans.topology.TopologyReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,15 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Checks that the names in tests are names of the topology. */
-final class Names {
+public final class Names {
 
     private static final Set<String> WITHOUT_INSTANCES = Set.of("var", "check", "policy");
 
-    private final Project project;
+    private final TopologyReader reader;
+    private final List<Policy> policies;
     private final Topology topology;
 
-    Names(Project project, Topology topology) {
-        this.project = project;
+    public Names(Topology topology, TopologyReader reader, List<Policy> policies) {
+        this.reader = reader;
+        this.policies = policies;
         this.topology = topology;
     }
 
@@ -46,7 +48,7 @@ final class Names {
     }
 
     /** Says of what a run expects to fail whether it is nothing that the topology has. */
-    void check(Collection<Expectation> expectations, Judgement judgement) {
+    public void check(Collection<Expectation> expectations, Judgement judgement) {
         SortedSet<String> known = known();
         for (Expectation each : expectations) {
             boolean there = known.contains(each.text())
@@ -58,8 +60,7 @@ final class Names {
     }
 
     private Collection<String> variables() {
-        return project.reader()
-                .expressions()
+        return reader.expressions()
                 .map(expressions -> expressions.members("var"))
                 .orElse(List.of());
     }
@@ -68,7 +69,7 @@ final class Names {
         TreeSet<String> known = new TreeSet<>();
         variables().forEach(name -> known.add("var." + name));
         topology.directions().checks().forEach(check -> known.add("check." + check.name()));
-        project.policies().stream().map(Policy::name).forEach(name -> known.add("policy." + name));
+        policies.stream().map(Policy::name).forEach(name -> known.add("policy." + name));
         return known;
     }
 

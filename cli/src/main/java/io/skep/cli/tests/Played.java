@@ -35,7 +35,7 @@ public record Played(
     }
 
     /** A run that was not played. */
-    static Played skipped(TestRun run) {
+    public static Played skipped(TestRun run) {
         return new Played(
                 run,
                 Verdict.SKIP,

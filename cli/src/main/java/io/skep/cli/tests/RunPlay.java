@@ -105,7 +105,7 @@ final class RunPlay {
             stopped("its variables");
             return Optional.empty();
         }
-        new Names(read, topology.get()).check(run.expectations(), judgement);
+        new Names(topology.get(), read.reader(), read.policies()).check(run.expectations(), judgement);
         happen(topology.get(), read, expressions.get());
         if (!judgement.goesOn()) {
             return Optional.empty();

@@ -18,19 +18,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The values that a test file gives to variables: those of the file, then those of a run, which count more. */
-final class RunVariables {
+public final class RunVariables {
 
     private final Evaluator evaluator;
     private final Diagnostics problems;
 
     /** @param folder the topology's, for functions that read files */
-    RunVariables(Path folder, Diagnostics problems) {
+    public RunVariables(Path folder, Diagnostics problems) {
         this.evaluator = new Evaluator(Functions.in(folder));
         this.problems = problems;
     }
 
     /** All of them, the one that counts most last; {@code earlier} are the outputs of earlier runs, by their names. */
-    List<Given> of(TestFile file, TestRun run, Entries earlier) {
+    public List<Given> of(TestFile file, TestRun run, Entries earlier) {
         List<Given> given = new ArrayList<>();
         TreeMap<String, Value> known = new TreeMap<>();
         for (Attribute attribute : file.variables()) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads test files: their blocks and names, not yet the values of their expressions. */
-final class TestFileReader {
+public final class TestFileReader {
 
     private static final BlockShape PLAIN = BlockShape.labels(0);
     private static final BlockShapes SHAPES = BlockShapes.of(Map.of(
@@ -33,12 +33,12 @@ final class TestFileReader {
     private final Diagnostics problems;
 
     /** @param problems where everything that is wrong is added */
-    TestFileReader(Diagnostics problems) {
+    public TestFileReader(Diagnostics problems) {
         this.problems = problems;
     }
 
     /** The file; as complete as its errors allow, and empty where nothing of it could be read. */
-    Optional<TestFile> read(SourceFile source) {
+    public Optional<TestFile> read(SourceFile source) {
         return new DocumentReader(SHAPES, problems).read(source).map(this::file);
     }
 

@@ -1,6 +1,5 @@
 package io.skep.cli.tests;
 
-import io.skep.cli.command.Project;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.Diagnostics;
@@ -9,6 +8,9 @@ import io.skep.plans.text.Sources;
 import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.syntax.Documents;
 import io.skep.plans.topology.DirectoryFiles;
+import io.skep.plans.topology.Policy;
+import io.skep.plans.topology.Topology;
+import io.skep.plans.topology.TopologyReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -56,11 +59,11 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return new TestFiles(files, problems);
     }
 
-    /** What is wrong with them: how they are written, and names that the topology does not have where it could be read. */
-    public List<Diagnostic> allProblems(Project project) {
+    /** Returns syntax errors and, if the topology could be read, the names that it does not declare. */
+    public List<Diagnostic> allProblems(Optional<Topology> read, TopologyReader reader, List<Policy> policies) {
         List<Diagnostic> all = new ArrayList<>(problems.list());
-        project.topology().ifPresent(topology -> {
-            Names names = new Names(project, topology);
+        read.ifPresent(topology -> {
+            Names names = new Names(topology, reader, policies);
             files.forEach(file -> all.addAll(names.wrongIn(file)));
         });
         return all;

@@ -4,10 +4,10 @@ package io.skep.cli.tests;
 public record Totals(Verdict verdict, int passed, int failed, int errored, int skipped) {
 
     /** Nothing played yet. */
-    static final Totals NONE = new Totals(Verdict.PASS, 0, 0, 0, 0);
+    public static final Totals NONE = new Totals(Verdict.PASS, 0, 0, 0, 0);
 
     /** With one more run. */
-    Totals with(Verdict run) {
+    public Totals with(Verdict run) {
         return new Totals(
                 verdict.and(run),
                 passed + (run == Verdict.PASS ? 1 : 0),
@@ -17,12 +17,12 @@ public record Totals(Verdict verdict, int passed, int failed, int errored, int s
     }
 
     /** The same where what was made could not be destroyed. */
-    Totals undestroyed() {
+    public Totals undestroyed() {
         return new Totals(verdict.and(Verdict.ERROR), passed, failed, errored, skipped);
     }
 
     /** Both together. */
-    Totals and(Totals other) {
+    public Totals and(Totals other) {
         return new Totals(
                 verdict.and(other.verdict),
                 passed + other.passed,

@@ -22,7 +22,7 @@ public enum Verdict {
     }
 
     /** The worse of both. */
-    Verdict and(Verdict other) {
+    public Verdict and(Verdict other) {
         return compareTo(other) >= 0 ? this : other;
     }
 }

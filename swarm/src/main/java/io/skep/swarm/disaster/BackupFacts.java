@@ -1,8 +1,13 @@
 package io.skep.swarm.disaster;
 
+import io.skep.plans.apply.Window;
+import io.skep.plans.failure.UserError;
+import io.skep.plans.state.State;
+import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.engineapi.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,6 +42,29 @@ public record BackupFacts(
         long bytes) {
     public BackupFacts {
         nodes = List.copyOf(nodes);
+    }
+
+    /** Fails if the backup belongs to another state, or is of an autolocked swarm. */
+    public void requireRestorable(State state) {
+        if (!lineage.equals(state.lineage())) {
+            throw new UserError("The backup is of the swarm of another state (lineage " + lineage
+                    + ", topology " + topology + "), whose mark its objects bear. Bring that state back first:"
+                    + " a copy by skep state push, or by skep recover -lineage=" + lineage + ".");
+        }
+        if (autolocked) {
+            throw new UserError("The backup is of an autolocked swarm, and no engine can go on from one alone"
+                    + " (moby/moby#36852). Turn autolock off before a backup is taken, and on again after it.");
+        }
+    }
+
+    /** Fails if the state records another swarm than the one that was backed up. */
+    public void requireSameSwarm(Window window) {
+        Optional<String> other = Cluster.id(window).filter(id -> !id.equals(cluster));
+        if (other.isPresent()) {
+            throw new UserError("The backup is of the swarm " + cluster + ", but the recorded one is "
+                    + other.get() + ", which was begun later. To go back to the older one, bring the state of that time"
+                    + " back first: skep state push COPY.");
+        }
     }
 
     String text() {

@@ -5,6 +5,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.form.Sha256;
+import io.skep.plans.state.seal.Sealing;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.HostNamed;
@@ -12,6 +13,7 @@ import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.engineapi.EngineLook;
 import io.skep.swarm.engineapi.Route;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +91,32 @@ public record BackupSource(Address address, String root, int managers, BackupFac
                 facts.nodes(),
                 Sha256.hex(archive),
                 archive.length);
+    }
+
+    /** Fails unless the swarm survives stopping this manager for the backup, or the user has accepted the loss of quorum. */
+    public void requireSafeToStop(boolean acceptQuorumLoss, String program) {
+        if (managers < 3 && !acceptQuorumLoss) {
+            throw new UserError("The swarm has " + managers
+                    + (managers == 1 ? " manager" : " managers")
+                    + ": while the engine of one is stopped for a backup there is no majority, and what runs on it"
+                    + " stops. To have it done all the same, type: " + program + " swarm backup -without-majority");
+        }
+        if (managers < 3 && facts.autolocked()) {
+            throw new UserError("The swarm is autolocked and has " + managers
+                    + " managers: nobody could unlock one whose engine was stopped. Nothing was done.");
+        }
+    }
+
+    /** Downloads the archive that the manager made, writes it encrypted and reads it back. Returns the size of the archive in bytes. */
+    public int download(Window window, Path file, Sealing sealing) throws RemoteException, InterruptedException {
+        byte[] archive = window.look(address.as("host"))
+                .download(Disasters.archive(root))
+                .orElseThrow(() -> new RemoteException(address.label() + ": the archive is gone already", true));
+        BackupFile backup = new BackupFile(with(archive), archive);
+        backup.check("The archive that " + address.label() + " made");
+        backup.write(file, sealing);
+        BackupFile.read(file, sealing);
+        return archive.length;
     }
 
     private static Managers.Found.Reached reached(Window window) throws RemoteException, InterruptedException {

@@ -1,4 +1,4 @@
-package io.skep.cli;
+package io.skep.plans.text.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,23 +8,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ClosestWordTest {
+class SpellingSuggestionTest {
     private static final List<String> COMMANDS = List.of("plan", "apply", "destroy", "validate", "version", "show");
 
     @ParameterizedTest
     @CsvSource({"pln, plan", "plna, plan", "aply, apply", "destory, destroy", "vresion, version", "shwo, show"})
     void a_slip_of_the_fingers_is_understood(String typed, String meant) {
-        assertThat(ClosestWord.to(typed, COMMANDS)).contains(meant);
+        assertThat(Spelling.closest(typed, COMMANDS)).contains(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"teardown", "x", "", "up"})
     void an_unrelated_word_suggests_nothing(String typed) {
-        assertThat(ClosestWord.to(typed, COMMANDS)).isEmpty();
+        assertThat(Spelling.closest(typed, COMMANDS)).isEmpty();
     }
 
     @Test
     void the_nearest_of_several_is_taken() {
-        assertThat(ClosestWord.to("plans", List.of("place", "plan"))).contains("plan");
+        assertThat(Spelling.closest("plans", List.of("place", "plan"))).contains("plan");
     }
 }

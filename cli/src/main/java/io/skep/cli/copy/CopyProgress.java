@@ -1,0 +1,13 @@
+package io.skep.cli.copy;
+
+/** Receives the progress of a copy, one file at a time. */
+public interface CopyProgress {
+    /** A file of {@code bytes} bytes is about to be copied. */
+    void started(Place from, Place to, long bytes);
+
+    /** Reports how many bytes of the current file have been copied so far. */
+    void copied(long bytes);
+
+    /** The current file is complete. */
+    void finished(long bytes);
+}

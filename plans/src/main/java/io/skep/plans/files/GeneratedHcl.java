@@ -1,0 +1,18 @@
+package io.skep.plans.files;
+
+import io.skep.plans.failure.UserError;
+import io.skep.plans.text.Diagnostics;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.format.Formatter;
+
+/** HCL that skep writes into a topology's directory. */
+public final class GeneratedHcl {
+    private GeneratedHcl() {}
+
+    /** Returns the text as {@code skep fmt} would format it. Fails with {@link UserError} if it does not parse. */
+    public static String format(String fileName, String text) {
+        Diagnostics problems = new Diagnostics();
+        return Formatter.format(new SourceFile(fileName, text), problems)
+                .orElseThrow(() -> new UserError("Cannot write " + fileName + ": " + problems.list()));
+    }
+}

@@ -1,0 +1,57 @@
+package io.skep.swarm.disaster;
+
+import io.skep.plans.apply.Reach;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.swarm.cluster.Autolock;
+import io.skep.swarm.cluster.Engines;
+import io.skep.swarm.cluster.Membership;
+import io.skep.swarm.engineapi.EngineApi;
+import io.skep.swarm.engineapi.EngineError;
+import io.skep.swarm.engineapi.Json;
+import io.skep.swarm.engineapi.Route;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Unlocks autolocked managers with a key that the user kept, for when no manager is left that could supply it. */
+public final class ManagerUnlocker {
+    /**
+     * The outcome for all managers.
+     *
+     * @param unlocked how many were locked and are unlocked now
+     * @param failures one message for each manager that rejected the key or could not be reached
+     */
+    public record UnlockResult(int unlocked, List<String> failures) {}
+
+    private ManagerUnlocker() {}
+
+    /**
+     * Tries every manager, even after one has failed.
+     *
+     * @param key called only for a manager that is locked
+     * @param onUnlocked called as soon as a manager is unlocked
+     */
+    public static UnlockResult unlockAll(Reach reach, Function<Address, String> key, Consumer<Address> onUnlocked)
+            throws InterruptedException {
+        List<String> failures = new ArrayList<>();
+        int unlocked = 0;
+        for (Address manager : reach.window().having("node", "role", "manager")) {
+            try {
+                EngineApi engine = Engines.act(reach.connect(manager.as("host")), manager);
+                if (Membership.of(engine).locked()) {
+                    engine.post(Route.to("/swarm/unlock"), Json.object().put("UnlockKey", key.apply(manager)));
+                    onUnlocked.accept(manager);
+                    unlocked++;
+                }
+            } catch (EngineError rejected) {
+                failures.add(manager.label() + ": the key in " + Autolock.VARIABLE + " does not open it ("
+                        + rejected.words() + ")");
+            } catch (RemoteException unreachable) {
+                failures.add(String.valueOf(unreachable.getMessage()));
+            }
+        }
+        return new UnlockResult(unlocked, List.copyOf(failures));
+    }
+}
