@@ -1,36 +1,36 @@
 package io.skep.cli.compatibility;
 
-import io.skep.plans.resource.Address;
-import io.skep.plans.state.keys.KeyBundle;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import io.skep.plans.resource.Change;
-import io.skep.plans.apply.Step;
-import java.util.List;
-import java.io.IOException;
-import io.skep.plans.state.form.StoredTypeNames;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.nio.file.Path;
-import io.skep.plans.state.form.JournalLines;
-import io.skep.plans.text.value.Value;
-import io.skep.plans.plan.Plan;
-import java.util.ArrayList;
-import io.skep.plans.state.JournalEntry;
-import io.skep.plans.state.LockRecord;
-import io.skep.plans.state.State;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.skep.cli.Rooms;
+import io.skep.plans.apply.Step;
+import io.skep.plans.plan.Plan;
+import io.skep.plans.resource.Address;
+import io.skep.plans.resource.Change;
+import io.skep.plans.state.JournalEntry;
+import io.skep.plans.state.LockRecord;
+import io.skep.plans.state.State;
+import io.skep.plans.state.form.JournalLines;
+import io.skep.plans.state.form.StoredTypeNames;
+import io.skep.plans.state.keys.KeyBundle;
+import io.skep.plans.text.value.Value;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The names in state, plan, journal, lock and key files do not change when a Java name does. */
 class StoredNamesTest {
@@ -40,7 +40,8 @@ class StoredNamesTest {
     void every_step_change_and_journal_entry_has_a_stored_name() {
         List<Class<?>> stored = new ArrayList<>();
         for (JavaClass type : new ClassFileImporter().importPackages("io.skep")) {
-            boolean named = Stream.of(Step.class, Change.class, JournalEntry.class).anyMatch(type::isAssignableTo);
+            boolean named =
+                    Stream.of(Step.class, Change.class, JournalEntry.class).anyMatch(type::isAssignableTo);
             if (named && !type.isInterface() && isMainCode(type)) {
                 stored.add(type.reflect());
             }
@@ -64,7 +65,9 @@ class StoredNamesTest {
         }
 
         assertThat(lines)
-                .as("Add a line to %s for a new type. Keep the old name of a renamed member with @JsonProperty.", RECORDED)
+                .as(
+                        "Add a line to %s for a new type. Keep the old name of a renamed member with @JsonProperty.",
+                        RECORDED)
                 .containsExactlyElementsOf(Files.readAllLines(RECORDED));
     }
 

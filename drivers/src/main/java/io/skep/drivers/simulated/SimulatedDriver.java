@@ -145,7 +145,9 @@ public final class SimulatedDriver implements Driver, Powered {
     private static void checkOurs(Machine machine, HostTag tag) {
         if (!machine.tag().equals(tag)) {
             throw new ForeignHost("There is a simulated machine for " + tag.name() + " already; it belongs to "
-                    + machine.tag().address() + " of the topology " + machine.tag().owner().topology() + " (lineage " + machine.tag().owner().lineage() + "). Rename one of them.");
+                    + machine.tag().address() + " of the topology "
+                    + machine.tag().owner().topology() + " (lineage "
+                    + machine.tag().owner().lineage() + "). Rename one of them.");
         }
     }
 

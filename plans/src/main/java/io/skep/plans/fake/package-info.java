@@ -1,7 +1,4 @@
-/**
- * A world with memory that is not there: a fleet of objects, kinds of resources that live in it, time that does not pass. Everything from
- * the planner to the journal runs against it in tests, of this room and of others; nothing else uses it.
- */
+/** A clock that tests control. The test sources add an in-memory fleet and resource types to this package. */
 @NullMarked
 package io.skep.plans.fake;
 

@@ -1,6 +1,5 @@
 package io.skep.plans.plan;
 
-
 import io.skep.plans.state.form.Upgrade;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;

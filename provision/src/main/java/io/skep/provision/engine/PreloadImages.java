@@ -1,6 +1,5 @@
 package io.skep.provision.engine;
 
-import java.util.stream.Collectors;
 import io.skep.plans.apply.Step;
 import io.skep.plans.apply.World;
 import io.skep.plans.failure.UserError;
@@ -20,6 +19,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Loads image archives into an engine that has not all of their images: copied to the host, loaded, removed there. */
 public record PreloadImages(Address address, Entries spec) implements Step {

@@ -1,10 +1,10 @@
 package io.skep.plans.state.form;
 
-import java.util.Map;
-import io.skep.plans.state.JournalEntry;
-import io.skep.plans.resource.Change;
 import io.skep.plans.apply.OfFormer;
 import io.skep.plans.apply.TakeNote;
+import io.skep.plans.resource.Change;
+import io.skep.plans.state.JournalEntry;
+import java.util.Map;
 
 /** The names that identify a type in plan files and journals. They are constants of the file format and never follow a Java name. */
 public final class StoredTypeNames {
