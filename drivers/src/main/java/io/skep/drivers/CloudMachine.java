@@ -2,6 +2,7 @@ package io.skep.drivers;
 
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -23,7 +24,7 @@ public record CloudMachine(
         long cpus,
         long memory,
         long disk,
-        Subnet subnet,
+        Cidr subnet,
         Optional<String> address,
         List<String> publish) {
 
@@ -72,7 +73,8 @@ public record CloudMachine(
                 Values.longOf(settings, "cpus").orElse(1L),
                 Values.longOf(settings, "memory").orElse(MEMORY) / MB,
                 Values.longOf(settings, "disk").orElse(DISK) / MB,
-                Subnet.read(Values.textOf(settings, "subnet").orElse(SUBNET)).orElseThrow(),
+                VmAddresses.parseSubnet(Values.textOf(settings, "subnet").orElse(SUBNET))
+                        .orElseThrow(),
                 Values.textOf(settings, "address"),
                 Values.textsOf(settings, "publish_ports"));
     }
@@ -85,7 +87,7 @@ public record CloudMachine(
             problems.add("checksum: it needs image; the usual one is checked by Debian's own list.");
         }
         Values.textOf(settings, "subnet")
-                .filter(text -> Subnet.read(text).isEmpty())
+                .filter(text -> VmAddresses.parseSubnet(text).isEmpty())
                 .ifPresent(text ->
                         problems.add("subnet: \"" + text + "\" is not a subnet; one looks like \"" + SUBNET + "\"."));
         if (Values.longOf(settings, "memory").orElse(MEMORY) < 256 * MB) {
@@ -107,7 +109,8 @@ public record CloudMachine(
 
     /** The interfaces of a machine that has an address among the others. */
     public Seed.Lan lan(String address) {
-        return new Seed.Lan(Subnet.hardware(1, address), Subnet.hardware(0, address), subnet.within(address));
+        return new Seed.Lan(
+                VmAddresses.mac(1, address), VmAddresses.mac(0, address), address + "/" + subnet.prefixLength());
     }
 
     /**

@@ -1,11 +1,11 @@
 package io.skep.drivers;
 
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -24,10 +24,7 @@ import java.util.function.Consumer;
  */
 record Download(URI from, Path to, Consumer<String> lines) {
 
-    private static final HttpClient CLIENT = HttpClient.newBuilder()
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .connectTimeout(Duration.ofSeconds(20))
-            .build();
+    private static final JdkHttpTransport TRANSPORT = JdkHttpTransport.forDownloads();
 
     /** The file is there afterwards, whole. */
     void run(Optional<Checksum> expected) throws IOException, InterruptedException {
@@ -54,7 +51,7 @@ record Download(URI from, Path to, Consumer<String> lines) {
     static String text(URI from) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(from).timeout(Duration.ofSeconds(60)).build();
-        HttpResponse<String> answer = CLIENT.send(request, BodyHandlers.ofString());
+        HttpResponse<String> answer = TRANSPORT.send(request, BodyHandlers.ofString());
         if (answer.statusCode() != 200) {
             throw new IOException(from + " answers " + answer.statusCode());
         }
@@ -67,7 +64,7 @@ record Download(URI from, Path to, Consumer<String> lines) {
         if (there > 0) {
             request.header("Range", "bytes=" + there + "-").header("If-Range", Files.readString(version()));
         }
-        HttpResponse<InputStream> answer = CLIENT.send(request.build(), BodyHandlers.ofInputStream());
+        HttpResponse<InputStream> answer = TRANSPORT.send(request.build(), BodyHandlers.ofInputStream());
         try (InputStream body = answer.body()) {
             switch (answer.statusCode()) {
                 case 206 -> write(answer, body, there);

@@ -2,6 +2,7 @@ package io.skep.drivers;
 
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -22,15 +23,11 @@ public interface SshGreeting {
 
     private static void await(String host, Endpoint endpoint, Duration limit)
             throws RemoteException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
-        while (!greets(endpoint)) {
-            if (System.nanoTime() > end) {
-                throw new RemoteException(
-                        "The SSH server of host " + host + " did not answer at " + endpoint.address() + ":"
-                                + endpoint.port() + " within " + limit.toMinutes() + " minutes after its start",
-                        true);
-            }
-            Thread.sleep(1000);
+        if (!RetryPolicy.ofTimeout(limit, Duration.ofSeconds(1)).await(() -> greets(endpoint))) {
+            throw new RemoteException(
+                    "The SSH server of host " + host + " did not answer at " + endpoint.address() + ":"
+                            + endpoint.port() + " within " + limit.toMinutes() + " minutes after its start",
+                    true);
         }
     }
 

@@ -2,6 +2,7 @@ package io.skep.drivers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.text.net.Cidr;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -53,13 +54,15 @@ class SeedTest {
 
     @Test
     void a_subnet_gives_the_lowest_address_that_nobody_has() {
-        Subnet subnet = Subnet.read("192.168.94.0/24").orElseThrow();
-        assertThat(subnet.free(List.of())).isEqualTo("192.168.94.11");
-        assertThat(subnet.free(List.of("192.168.94.11", "192.168.94.12"))).isEqualTo("192.168.94.13");
-        assertThat(Subnet.read("10.0.0.248/29").orElseThrow().free(List.of("10.0.0.249")))
+        Cidr subnet = VmAddresses.parseSubnet("192.168.94.0/24").orElseThrow();
+        assertThat(VmAddresses.firstFree(subnet, List.of())).isEqualTo("192.168.94.11");
+        assertThat(VmAddresses.firstFree(subnet, List.of("192.168.94.11", "192.168.94.12")))
+                .isEqualTo("192.168.94.13");
+        assertThat(VmAddresses.firstFree(
+                        VmAddresses.parseSubnet("10.0.0.248/29").orElseThrow(), List.of("10.0.0.249")))
                 .isEqualTo("10.0.0.250");
         assertThat(List.of("10.0.0.1/24", "10.0.0.0/30", "10.0.0.256/24", "x"))
-                .allSatisfy(text -> assertThat(Subnet.read(text)).isEqualTo(Optional.empty()));
-        assertThat(Subnet.hardware(0, "192.168.94.11")).isEqualTo("02:53:c0:a8:5e:0b");
+                .allSatisfy(text -> assertThat(VmAddresses.parseSubnet(text)).isEqualTo(Optional.empty()));
+        assertThat(VmAddresses.mac(0, "192.168.94.11")).isEqualTo("02:53:c0:a8:5e:0b");
     }
 }

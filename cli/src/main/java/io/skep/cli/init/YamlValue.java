@@ -2,6 +2,7 @@ package io.skep.cli.init;
 
 import io.skep.cli.init.Inventory.Setting;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.data.YamlInput;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -9,14 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -34,37 +28,19 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 record YamlValue(String file, int line, Node node) {
 
     /** Levels of nesting. */
-    static final int DEEPEST = 200;
+    static final int DEEPEST = YamlInput.MAX_DEPTH;
 
     static YamlValue parse(String file, String text) {
-        LoadSettings settings = LoadSettings.builder()
-                .setCodePointLimit(Integer.MAX_VALUE)
-                .setMaxAliasesForCollections(Integer.MAX_VALUE)
-                .build();
         try {
-            checkDepth(file, new Parse(settings).parseString(text));
             return new YamlValue(
-                    file,
-                    1,
-                    new Compose(settings)
-                            .composeString(text)
-                            .orElseGet(() -> new ScalarNode(Tag.NULL, "", ScalarStyle.PLAIN)));
+                    file, 1, YamlInput.compose(text).orElseGet(() -> new ScalarNode(Tag.NULL, "", ScalarStyle.PLAIN)));
+        } catch (YamlInput.NestingTooDeepException deep) {
+            throw tooDeep(file + ":" + deep.line());
         } catch (MarkedYamlEngineException wrong) {
-            throw new UserError(
-                    file + ":" + line(wrong.getProblemMark()) + ": invalid YAML: " + wrong.getProblem() + ".");
+            throw new UserError(file + ":" + YamlInput.line(wrong.getProblemMark()) + ": invalid YAML: "
+                    + wrong.getProblem() + ".");
         } catch (YamlEngineException wrong) {
             throw new UserError(file + ": invalid YAML: " + wrong.getMessage(), wrong);
-        }
-    }
-
-    /** The composer recurses, so the depth is checked first. */
-    private static void checkDepth(String file, Iterable<Event> events) {
-        int depth = 0;
-        for (Event event : events) {
-            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
-            if (depth > DEEPEST) {
-                throw tooDeep(file + ":" + line(event.getStartMark()));
-            }
         }
     }
 
@@ -122,7 +98,7 @@ record YamlValue(String file, int line, Node node) {
         }
         Map<String, YamlValue> own = new LinkedHashMap<>();
         for (NodeTuple entry : mapping.getValue()) {
-            int at = line(entry.getKeyNode().getStartMark());
+            int at = YamlInput.line(entry.getKeyNode().getStartMark());
             if (!(entry.getKeyNode() instanceof ScalarNode key)) {
                 throw new UserError(file + ":" + at + ": a key must be plain text; put it in quotes.");
             }
@@ -145,9 +121,5 @@ record YamlValue(String file, int line, Node node) {
         return entry.getKeyNode() instanceof ScalarNode key
                 && key.isPlain()
                 && key.getValue().equals("<<");
-    }
-
-    private static int line(Optional<Mark> mark) {
-        return mark.map(found -> found.getLine() + 1).orElse(1);
     }
 }

@@ -3,7 +3,7 @@ package io.skep.cli.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.acceptance.LocalCommand.Finished;
-import io.skep.drivers.Subnet;
+import io.skep.plans.text.net.Cidr;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -73,7 +73,7 @@ record Hypervisor(Path folder, Lab lab) {
         String seed = Files.readString(Path.of(in(facts, "\"disks-1-0\"=\"(.*)\"")), StandardCharsets.ISO_8859_1);
         String address = in(seed, "addresses: \\[ \"([0-9.]+)/");
         if (lab.networks().isEmpty()) {
-            makeNetwork(Subnet.around(address, 24).toString());
+            makeNetwork(Cidr.parse(address + "/24").orElseThrow().toString());
         }
         String port = in(facts, "\"ssh,tcp,127.0.0.1,(\\d+),,22\"");
         String host = FirstStart.of(in(seed, "(#cloud-config\n(?s:.*?))(\\x00|\n--skep)"))

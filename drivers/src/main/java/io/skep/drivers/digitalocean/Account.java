@@ -1,7 +1,7 @@
 package io.skep.drivers.digitalocean;
 
-import io.skep.drivers.Wire;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One account of DigitalOcean, asked with the token of the environment. Safe for several threads. */
-record Account(Map<String, String> environment, Wire wire) {
+record Account(Map<String, String> environment, HttpTransport transport) {
 
     private static final Duration LONGEST = Duration.ofSeconds(60);
     private static final int PAGE = 200;
@@ -99,7 +99,7 @@ record Account(Map<String, String> environment, Wire wire) {
         String asked = method + " " + path.replaceAll("\\?.*", "");
         HttpResponse<byte[]> answer;
         try {
-            answer = wire.send(request.build());
+            answer = transport.send(request.build());
         } catch (IOException lost) {
             throw new RemoteException("No answer from DigitalOcean to " + asked + ": " + lost.getMessage(), true);
         }

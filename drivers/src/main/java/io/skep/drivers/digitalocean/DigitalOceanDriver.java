@@ -9,14 +9,15 @@ import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Powered;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.machine.Plugin.Power;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
@@ -37,12 +38,12 @@ public final class DigitalOceanDriver implements Driver, Powered {
 
     /** The driver with the token of the environment. */
     public DigitalOceanDriver() {
-        this(System.getenv(), new Web(Optional.empty()), Duration.ofSeconds(3));
+        this(System.getenv(), JdkHttpTransport.forCloud(Optional.empty()), Duration.ofSeconds(3));
     }
 
-    DigitalOceanDriver(Map<String, String> environment, Wire wire, Duration pause) {
-        this.account = new Account(environment, wire);
-        this.droplets = new Droplets(account, pause);
+    DigitalOceanDriver(Map<String, String> environment, HttpTransport transport, Duration pause) {
+        this.account = new Account(environment, transport);
+        this.droplets = new Droplets(account, RetryPolicy.ofAttempts(300, pause));
         this.firewalls = new Firewalls(account);
     }
 

@@ -8,9 +8,10 @@ import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Shortage;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The Droplets of an account. */
-record Droplets(Account account, Duration pause) {
+record Droplets(Account account, RetryPolicy polling) {
 
-    private static final int TRIES = 300;
     private static final String LIMIT = "droplet limit";
 
     static String nameOf(HostTag tag) {
@@ -104,7 +104,8 @@ record Droplets(Account account, Duration pause) {
     /** Waits until a Droplet runs; one that is off is started. */
     Droplet running(HostTag tag, String id) throws RemoteException, InterruptedException {
         boolean started = false;
-        for (int tries = 1; tries < TRIES; tries++) {
+        Backoff backoff = polling.start();
+        do {
             Droplet droplet = read(id);
             if (droplet.runs() && droplet.address("public").isPresent()) {
                 return droplet;
@@ -113,8 +114,7 @@ record Droplets(Account account, Duration pause) {
                 account.post("/droplets/" + id + "/actions", Map.of("type", "power_on"));
                 started = true;
             }
-            Thread.sleep(pause);
-        }
+        } while (backoff.awaitNext());
         throw RemoteException.stillOpen(
                 "The Droplet of host " + tag.name() + " does not run yet; apply again, which goes on waiting");
     }
@@ -124,13 +124,10 @@ record Droplets(Account account, Duration pause) {
         if (droplet.runs()) {
             account.post("/droplets/" + droplet.id() + "/actions", Map.of("type", "shutdown"));
         }
-        for (int tries = 1; read(droplet.id()).runs(); tries++) {
-            if (tries >= TRIES) {
-                throw RemoteException.stillOpen("The Droplet of host " + tag.name()
-                        + " does not shut down; to cut its power, type: doctl compute droplet-action power-off "
-                        + droplet.id());
-            }
-            Thread.sleep(pause);
+        if (!polling.await(() -> !read(droplet.id()).runs())) {
+            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
+                    + " does not shut down; to cut its power, type: doctl compute droplet-action power-off "
+                    + droplet.id());
         }
     }
 
@@ -140,12 +137,9 @@ record Droplets(Account account, Duration pause) {
 
     void delete(HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
         account.delete("/droplets/" + droplet.id());
-        for (int tries = 1; account.find("/droplets/" + droplet.id()).isPresent(); tries++) {
-            if (tries >= TRIES) {
-                throw RemoteException.stillOpen(
-                        "The Droplet of host " + tag.name() + " is still being deleted; apply again");
-            }
-            Thread.sleep(pause);
+        if (!polling.await(() -> account.find("/droplets/" + droplet.id()).isEmpty())) {
+            throw RemoteException.stillOpen(
+                    "The Droplet of host " + tag.name() + " is still being deleted; apply again");
         }
     }
 }

@@ -4,6 +4,8 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 
 /**
@@ -21,7 +23,7 @@ record KernelStart(Docker docker, Site site) {
     /** Fails with the reason where the kernel does not come up. */
     void await(LabHost started, HostTag tag) throws RemoteException, InterruptedException {
         site.say("Starting the own kernel of host " + tag.name());
-        long end = System.nanoTime() + LIMIT.toNanos();
+        Backoff backoff = RetryPolicy.ofTimeout(LIMIT, PAUSE).start();
         String said = said(started);
         while (!said.contains(RUNS)) {
             LabHost now = LabHost.read(docker.need(LabCommands.facts(started.id())));
@@ -29,13 +31,12 @@ record KernelStart(Docker docker, Site site) {
                 throw new RemoteException(
                         "The own kernel of host " + tag.name() + " did not start: " + reason(said), false);
             }
-            if (System.nanoTime() > end) {
+            if (!backoff.awaitNext()) {
                 throw new RemoteException(
                         "The own kernel of host " + tag.name() + " did not run " + LIMIT.toMinutes()
                                 + " minutes after its start; its last lines: " + reason(said),
                         true);
             }
-            Thread.sleep(PAUSE);
             said = said(started);
         }
     }

@@ -1,6 +1,6 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.Wire;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.remote.RemoteException;
 import java.io.IOException;
 import java.net.URI;
@@ -43,15 +43,15 @@ final class Cloud {
     private final String keystone;
     private final Identity identity;
     private final Optional<String> region;
-    private final Wire wire;
+    private final HttpTransport transport;
     private @Nullable Session session;
 
     /** @param keystone its URL, with or without /v3 */
-    Cloud(String keystone, Identity identity, Optional<String> region, Wire wire) {
+    Cloud(String keystone, Identity identity, Optional<String> region, HttpTransport transport) {
         this.keystone = keystone.replaceAll("/+$", "").replaceAll("/v3$", "");
         this.identity = identity;
         this.region = region;
-        this.wire = wire;
+        this.transport = transport;
     }
 
     /** Its region, or where it answers: what tells it from others. */
@@ -146,7 +146,7 @@ final class Cloud {
             request.header("Content-Type", "application/json");
         }
         try {
-            return wire.send(request.build());
+            return transport.send(request.build());
         } catch (IOException lost) {
             String why = lost.getMessage() == null ? lost.getClass().getSimpleName() : lost.getMessage();
             throw new RemoteException(

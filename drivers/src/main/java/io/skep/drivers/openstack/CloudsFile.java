@@ -1,6 +1,7 @@
 package io.skep.drivers.openstack;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.data.YamlInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
  * The cloud that {@code OS_CLOUD} names in {@code clouds.yaml}, with what {@code secure.yaml} adds, as the OS_ variables that mean the same. Source:
@@ -58,9 +58,8 @@ record CloudsFile(Map<String, String> environment) {
     }
 
     private static Map<?, ?> cloud(Path file, String name) {
-        Load yaml = new Load(LoadSettings.builder().build());
         try {
-            return yaml.loadFromString(Files.readString(file)) instanceof Map<?, ?> all
+            return YamlInput.load(Files.readString(file), new JsonSchema()) instanceof Map<?, ?> all
                             && all.get("clouds") instanceof Map<?, ?> clouds
                             && clouds.get(name) instanceof Map<?, ?> cloud
                     ? cloud

@@ -7,13 +7,15 @@ import io.skep.drivers.NotSetUp;
 import io.skep.drivers.Powered;
 import io.skep.drivers.Site;
 import io.skep.drivers.Tagged;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.machine.Plugin.Power;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.schema.Schema;
 import io.skep.plans.text.value.Value.Entries;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,24 +34,24 @@ public final class OpenStackDriver implements Driver, Powered {
     }
 
     private final Map<String, String> environment;
-    private final Patience patience;
+    private final RetryPolicy polling;
     private final Map<Place, OpenStackHosts> clouds = new ConcurrentHashMap<>();
-    private final Function<Optional<String>, Wire> trusting;
+    private final Function<Optional<String>, HttpTransport> trusting;
 
     /** The driver for whom the environment names. */
     public OpenStackDriver() {
-        this(System.getenv(), Patience.USUAL, Web::new);
+        this(System.getenv(), RetryPolicy.ofAttempts(300, Duration.ofSeconds(3)), JdkHttpTransport::forCloud);
     }
 
-    OpenStackDriver(Map<String, String> environment, Wire wire, Patience patience) {
-        this(environment, patience, _ -> wire);
+    OpenStackDriver(Map<String, String> environment, HttpTransport transport, RetryPolicy polling) {
+        this(environment, polling, _ -> transport);
     }
 
     private OpenStackDriver(
-            Map<String, String> environment, Patience patience, Function<Optional<String>, Wire> trusting) {
+            Map<String, String> environment, RetryPolicy polling, Function<Optional<String>, HttpTransport> trusting) {
         this.environment = environment;
         this.trusting = trusting;
-        this.patience = patience;
+        this.polling = polling;
     }
 
     @Override
@@ -126,7 +128,7 @@ public final class OpenStackDriver implements Driver, Powered {
                 key -> new OpenStackHosts(
                         new Cloud(
                                 key.keystone(), identity, key.region(), trusting.apply(identity.variable("OS_CACERT"))),
-                        patience,
+                        polling,
                         key.keyName()));
     }
 }

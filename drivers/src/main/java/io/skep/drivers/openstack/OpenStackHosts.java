@@ -12,6 +12,7 @@ import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,10 +33,10 @@ final class OpenStackHosts {
     private final Groups groups;
 
     /** @param keyName of the key with which one logs in to these hosts; another cloud has another, as the last host takes it along */
-    OpenStackHosts(Cloud cloud, Patience patience, String keyName) {
+    OpenStackHosts(Cloud cloud, RetryPolicy polling, String keyName) {
         this.cloud = cloud;
         this.keyName = keyName;
-        this.servers = new Servers(cloud, patience);
+        this.servers = new Servers(cloud, polling);
         this.ports = new Ports(cloud);
         this.groups = new Groups(cloud);
     }

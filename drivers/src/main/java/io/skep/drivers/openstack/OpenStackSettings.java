@@ -2,6 +2,7 @@ package io.skep.drivers.openstack;
 
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Type;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
@@ -98,7 +99,7 @@ record OpenStackSettings(Entries written) {
             problems.add("A flavor settles cpus and memory: write either the flavor or these.");
         }
         for (String from : Values.textsOf(settings, "ssh_from")) {
-            if (!from.matches("[0-9.]+/\\d{1,2}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*/\\d{1,3}")) {
+            if (Cidr.parse(from).isEmpty()) {
                 problems.add(
                         "ssh_from: \"" + from + "\" is no range of addresses; one looks like \"198.51.100.7/32\".");
             }

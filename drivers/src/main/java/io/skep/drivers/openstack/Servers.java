@@ -5,6 +5,8 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.openstack.Cloud.Service;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -14,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The servers of a project, through Nova's API 2.1. */
-record Servers(Cloud cloud, Patience patience) {
+record Servers(Cloud cloud, RetryPolicy polling) {
 
     /** The server with a host's marks, also where somebody has renamed it. */
     Optional<Server> of(HostTag tag) throws RemoteException, InterruptedException {
@@ -96,8 +98,9 @@ record Servers(Cloud cloud, Patience patience) {
     /** Shuts a server down that runs, and waits until it is off. */
     void stop(HostTag tag, String id) throws RemoteException, InterruptedException {
         cloud.post(Service.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
-        for (int tries = 1; read(id).runs(); tries++) {
-            goOn(tries, tag, "shutting down");
+        Backoff backoff = polling.start();
+        while (read(id).runs()) {
+            awaitNext(backoff, tag, "shutting down");
         }
     }
 
@@ -106,7 +109,8 @@ record Servers(Cloud cloud, Patience patience) {
     }
 
     Server untilRunning(HostTag tag, String id) throws RemoteException, InterruptedException {
-        for (int tries = 1; ; tries++) {
+        Backoff backoff = polling.start();
+        while (true) {
             Server server = read(id);
             if (server.runs()) {
                 return server;
@@ -118,15 +122,16 @@ record Servers(Cloud cloud, Patience patience) {
                         ? new Lacking(Lacking.ROOM, server.fault(), message)
                         : new RemoteException(message, false);
             }
-            goOn(tries, tag, server.status());
+            awaitNext(backoff, tag, server.status());
         }
     }
 
     /** Deletes a server and waits until it is gone, because until then it holds its port. */
     void delete(HostTag tag, String id) throws RemoteException, InterruptedException {
         cloud.delete(Service.COMPUTE, "/servers/" + id);
-        for (int tries = 1; there(id); tries++) {
-            goOn(tries, tag, "being deleted");
+        Backoff backoff = polling.start();
+        while (there(id)) {
+            awaitNext(backoff, tag, "being deleted");
         }
     }
 
@@ -145,11 +150,11 @@ record Servers(Cloud cloud, Patience patience) {
         }
     }
 
-    private void goOn(int tries, HostTag tag, String state) throws RemoteException, InterruptedException {
-        if (tries >= patience.tries()) {
+    private static void awaitNext(Backoff backoff, HostTag tag, String state)
+            throws RemoteException, InterruptedException {
+        if (!backoff.awaitNext()) {
             throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state
                     + "; type the same again, which goes on waiting");
         }
-        Thread.sleep(patience.pause());
     }
 }

@@ -10,7 +10,9 @@ import io.skep.drivers.Qcow2;
 import io.skep.drivers.Seed;
 import io.skep.drivers.Site;
 import io.skep.drivers.SshKey;
+import io.skep.drivers.VmAddresses;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.state.form.DurableFile;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
@@ -18,6 +20,7 @@ import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -25,14 +28,14 @@ import java.util.stream.Collectors;
 /** Makes, starts, stops and removes one machine in its folder. Its marks come first and go last. */
 record Machine(Qemu qemu, HostFolders folders, Site site) {
 
-    private static final int SECONDS_TO_END = 90;
+    private static final RetryPolicy SHUTDOWN = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
     /** Makes a machine that was never started; one that is left half made lacks its last mark. */
     void make(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
         CloudMachine machine = settings.machine();
         Set<String> taken =
                 folders.of(tag.owner()).stream().map(HostFolder::privateAddress).collect(Collectors.toSet());
-        String address = machine.address().orElseGet(() -> machine.subnet().free(taken));
+        String address = machine.address().orElseGet(() -> VmAddresses.firstFree(machine.subnet(), taken));
         Entries marks = Entries.NONE.with(HostFolder.PRIVATE_ADDRESS, Values.text(address));
         HostFolder folder = new HostFolder(MarkedFolder.make(folders.of(tag), tag, marks));
         try {
@@ -104,22 +107,15 @@ record Machine(Qemu qemu, HostFolders folders, Site site) {
         site.say("Shutting down " + folder.name());
         qemu.tell(folder.socket(), "cont");
         qemu.tell(folder.socket(), "system_powerdown");
-        for (int seconds = 0; seconds < SECONDS_TO_END; seconds++) {
-            if (!runs(folder)) {
-                return;
-            }
-            Thread.sleep(1000);
+        if (!SHUTDOWN.await(() -> !runs(folder))) {
+            cutPower(folder);
         }
-        cutPower(folder);
     }
 
     void cutPower(HostFolder folder) throws RemoteException, InterruptedException {
         qemu.tell(folder.socket(), "quit");
-        for (int tries = 0; runs(folder); tries++) {
-            if (tries == 100) {
-                throw new RemoteException("The machine in " + folder.path() + " does not end; see its pid file", true);
-            }
-            Thread.sleep(100);
+        if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !runs(folder))) {
+            throw new RemoteException("The machine in " + folder.path() + " does not end; see its pid file", true);
         }
     }
 

@@ -1,10 +1,14 @@
 package io.skep.drivers.virtualbox;
 
-import io.skep.drivers.Subnet;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +24,7 @@ import java.util.stream.IntStream;
  *
  * @param adapter VirtualBox's interface on this machine, {@code vboxnet1}
  */
-record HostOnly(String adapter, Subnet subnet) {
+record HostOnly(String adapter, Cidr subnet) {
     private static final String MARK = "io.skep.host-only";
     private static final Pattern LISTED = Pattern.compile("(?ms)^Name: +([^\\n]+)$.*?^IPAddress: +(\\S+)");
     private static final Pattern MADE = Pattern.compile("Interface '(.+)' was successfully created");
@@ -41,25 +45,42 @@ record HostOnly(String adapter, Subnet subnet) {
                 .findFirst();
         Optional<String> given = ours.map(interfaces::get).filter(ADDRESSES::contains);
         if (ours.isPresent() && given.isPresent()) {
-            return new HostOnly(ours.get(), Subnet.around(given.get(), 24));
+            return new HostOnly(ours.get(), subnetOf(given.get()));
         }
-        List<Subnet> taken = new ArrayList<>(Subnet.ofThisMachine());
-        interfaces.values().forEach(address -> taken.add(Subnet.around(address, 24)));
+        List<Cidr> taken = new ArrayList<>(localSubnets());
+        interfaces.values().forEach(address -> taken.add(subnetOf(address)));
         String address = free(taken);
         String adapter = ours.isPresent() ? ours.get() : made(box);
         box.need(VBoxCommands.addressHostOnly(adapter, address));
-        return new HostOnly(adapter, Subnet.around(address, 24));
+        return new HostOnly(adapter, subnetOf(address));
     }
 
     /** This machine's address in the first network that overlaps no other. */
-    static String free(List<Subnet> taken) {
+    static String free(List<Cidr> taken) {
         return ADDRESSES.stream()
-                .filter(address -> taken.stream().noneMatch(Subnet.around(address, 24)::overlaps))
+                .filter(address -> taken.stream().noneMatch(subnetOf(address)::overlaps))
                 .findFirst()
                 .orElseThrow(
                         () -> new UserError(
                                 "All of 192.168.57.0 to 192.168.63.255, where VirtualBox allows host-only networks, is in use on this machine."
                                         + " Name an interface that is there with adapter and subnet; to see them, type: VBoxManage list hostonlyifs"));
+    }
+
+    private static Cidr subnetOf(String address) {
+        return Cidr.containing(Inet4Address.ofLiteral(address), 24);
+    }
+
+    /** Returns the IPv4 subnets in which this machine has an address. */
+    private static List<Cidr> localSubnets() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(each -> each.getInterfaceAddresses().stream())
+                    .filter(each -> each.getAddress() instanceof Inet4Address)
+                    .map(each -> Cidr.containing(each.getAddress(), each.getNetworkPrefixLength()))
+                    .toList();
+        } catch (SocketException failed) {
+            throw new UncheckedIOException("cannot list the networks of this machine", failed);
+        }
     }
 
     private static String made(VBoxManage box) throws RemoteException, InterruptedException {

@@ -5,6 +5,7 @@ import io.skep.drivers.FreePort;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.Seed;
 import io.skep.drivers.Site;
+import io.skep.drivers.VmAddresses;
 import io.skep.plans.remote.RemoteException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,7 +23,7 @@ record NewMachine(VBoxManage box, Machines others, Site site) {
                 .collect(Collectors.toSet());
         String address = settings.machine()
                 .address()
-                .orElseGet(() -> settings.machine().subnet().free(taken));
+                .orElseGet(() -> VmAddresses.firstFree(settings.machine().subnet(), taken));
         int port = FreePort.choose(others.sshPorts(), tag);
         String id = VBoxCommands.idOf(tag);
 

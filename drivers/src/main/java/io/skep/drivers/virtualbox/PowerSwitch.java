@@ -5,11 +5,13 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
 import io.skep.drivers.Site;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
+import java.time.Duration;
 
 /** Turns a whole machine off, or brings it to where it runs as it should: started, resumed, with another size or another login key. */
 record PowerSwitch(VBoxManage box, Site site) {
 
-    private static final int SECONDS_TO_END = 90;
+    private static final RetryPolicy SHUTDOWN = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
     /** Gives whether it was not up already. */
     boolean bringUp(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
@@ -61,13 +63,9 @@ record PowerSwitch(VBoxManage box, Site site) {
         }
         site.say("Shutting down " + machine.id());
         box.need(VBoxCommands.powerButton(id));
-        for (int seconds = 0; seconds < SECONDS_TO_END; seconds++) {
-            if (Machines.list(box).read(id).off()) {
-                return;
-            }
-            Thread.sleep(1000);
+        if (!SHUTDOWN.await(() -> Machines.list(box).read(id).off())) {
+            box.need(VBoxCommands.powerOff(id));
         }
-        box.need(VBoxCommands.powerOff(id));
     }
 
     /** Writes what it has in memory to a file, and ends it. */

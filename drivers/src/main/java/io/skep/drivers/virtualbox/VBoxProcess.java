@@ -4,6 +4,8 @@ import io.skep.drivers.NotSetUp;
 import io.skep.plans.local.LocalProcess;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,15 +16,14 @@ import java.util.Set;
 /** The VBoxManage command of this machine, by its name on the PATH or by its file. */
 record VBoxProcess(String program) implements VBoxManage {
 
-    private static final int TRIES = 10;
-    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final RetryPolicy RETRIES = RetryPolicy.ofAttempts(10, Duration.ofMillis(300));
 
     /** Even to look at a machine takes a session on it, so two calls at once, of any program, may refuse each other. */
     @Override
     public Output run(VBoxCommand command) throws RemoteException, InterruptedException {
         Output output = once(command);
-        for (int tries = 1; tries < TRIES && collided(command, output); tries++) {
-            Thread.sleep(PAUSE);
+        Backoff backoff = RETRIES.start();
+        while (collided(command, output) && backoff.awaitNext()) {
             output = once(command);
         }
         return output;

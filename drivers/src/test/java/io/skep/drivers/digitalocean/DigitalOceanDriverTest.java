@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.contract.ExampleTrial;
 import io.skep.drivers.contract.PoweredContract;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.OutOfRoom;
@@ -39,7 +39,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final FakeDigitalOcean cloud = new FakeDigitalOcean();
-    private final Web web = new Web(Optional.empty());
+    private final HttpTransport web = JdkHttpTransport.forCloud(Optional.empty());
 
     DigitalOceanDriverTest() throws IOException {}
 
@@ -48,7 +48,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         cloud.close();
     }
 
-    private Driver driver(Wire wire) {
+    private Driver driver(HttpTransport wire) {
         return new DigitalOceanDriver(cloud.environment(), wire, Duration.ZERO);
     }
 

@@ -1,8 +1,8 @@
 package io.skep.drivers.openstack;
 
-import io.skep.drivers.Web;
-import io.skep.drivers.Wire;
 import io.skep.drivers.contract.DriverContract.Killed;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends requests and dies after a number of those that changed something. */
-final class DyingWire implements Wire {
+final class DyingWire implements HttpTransport {
 
-    private final Wire real = new Web(Optional.empty());
+    private final HttpTransport real = JdkHttpTransport.forCloud(Optional.empty());
     private final AtomicInteger left;
 
     DyingWire(int acts) {

@@ -7,14 +7,15 @@ import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.LoginKey;
-import io.skep.drivers.Web;
 import io.skep.drivers.contract.ExampleTrial;
 import io.skep.drivers.contract.PoweredContract;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.OutOfRoom;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -43,7 +44,7 @@ import tools.jackson.databind.JsonNode;
 /** The driver keeps the contract, and more, on a cloud in this process that is as strict as the published references. */
 class OpenStackDriverTest extends PoweredContract {
 
-    private static final Patience NONE = new Patience(Duration.ZERO, 10);
+    private static final RetryPolicy NONE = RetryPolicy.ofAttempts(10, Duration.ZERO);
 
     private final FakeOpenStack cloud = new FakeOpenStack();
 
@@ -56,7 +57,7 @@ class OpenStackDriverTest extends PoweredContract {
 
     @Override
     protected Driver driver() {
-        return new OpenStackDriver(cloud.environment(), new Web(Optional.empty()), NONE);
+        return new OpenStackDriver(cloud.environment(), JdkHttpTransport.forCloud(Optional.empty()), NONE);
     }
 
     @Override
@@ -213,7 +214,7 @@ class OpenStackDriverTest extends PoweredContract {
                 "OS_APPLICATION_CREDENTIAL_ID", "app1",
                 "OS_APPLICATION_CREDENTIAL_SECRET", "app-secret",
                 "OS_REGION_NAME", "north");
-        Driver driver = new OpenStackDriver(environment, new Web(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
         assertThat(driver.find(sites().site(settings()), sites().tag("alpha"))).isEmpty();
         assertThat(cloud.keystone.logins).isEqualTo(1);
     }
@@ -239,7 +240,7 @@ class OpenStackDriverTest extends PoweredContract {
         Path secure = Files.writeString(
                 config.resolve("secure.yaml"), "clouds: { hive: { auth: { password: s3cret-word } } }");
         Map<String, String> environment = new TreeMap<>(Map.of("HOME", home.toString(), "OS_CLOUD", "hive"));
-        Driver driver = new OpenStackDriver(environment, new Web(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
 
         assertThat(driver.create(sites().site(settings()), sites().tag("alpha")).ready())
                 .isTrue();
@@ -254,7 +255,7 @@ class OpenStackDriverTest extends PoweredContract {
     void a_wrong_password_is_told_without_the_password() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("OS_PASSWORD", "wrong-word");
-        Driver driver = new OpenStackDriver(environment, new Web(Optional.empty()), NONE);
+        Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContaining("does not accept the credentials")

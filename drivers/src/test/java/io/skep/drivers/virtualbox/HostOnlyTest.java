@@ -3,8 +3,8 @@ package io.skep.drivers.virtualbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.skep.drivers.Subnet;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.net.Cidr;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,14 +12,18 @@ import org.junit.jupiter.api.Test;
 class HostOnlyTest {
     @Test
     void networks_that_this_machine_is_in_are_passed_over() {
-        assertThat(HostOnly.free(List.of(Subnet.around("10.0.0.7", 8)))).isEqualTo("192.168.57.1");
-        assertThat(HostOnly.free(List.of(Subnet.around("192.168.57.200", 32), Subnet.around("192.168.59.3", 23))))
+        assertThat(HostOnly.free(List.of(Cidr.parse("10.0.0.7/8").orElseThrow())))
+                .isEqualTo("192.168.57.1");
+        assertThat(HostOnly.free(List.of(
+                        Cidr.parse("192.168.57.200/32").orElseThrow(),
+                        Cidr.parse("192.168.59.3/23").orElseThrow())))
                 .isEqualTo("192.168.60.1");
     }
 
     @Test
     void where_all_are_taken_it_is_told_what_to_write() {
-        assertThatThrownBy(() -> HostOnly.free(List.of(Subnet.around("192.168.1.5", 16))))
+        assertThatThrownBy(
+                        () -> HostOnly.free(List.of(Cidr.parse("192.168.1.5/16").orElseThrow())))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("adapter and subnet");
     }

@@ -8,6 +8,8 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.remote.Shortage;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Resource;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.state.Intent;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.Progress;
@@ -25,8 +27,8 @@ import java.util.Optional;
 
 /** Carries out one step, in a thread of the executor's: notes that it begins, does it, notes what became of it. */
 final class Attempt {
-    private static final int TRIES = 5;
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final RetryPolicy RETRIES =
+            RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
     private static final int ID_LENGTH = 12;
 
     private final Sight sight;
@@ -131,8 +133,9 @@ final class Attempt {
 
     private Entries tried(PlannedStep planned) throws RemoteException, InterruptedException {
         StepWorld world = new StepWorld(sight, redaction, planned.id(), planned.step(), () -> detachedId(planned));
-        Duration pause = FIRST_PAUSE;
-        for (int tries = 1; ; tries++) {
+        Pace pace = sight.setting().pace();
+        Backoff backoff = RETRIES.start(pace::now, pace::pause);
+        while (true) {
             try {
                 return planned.step().interruptible()
                         ? stop.interrupting(() -> planned.step().run(world))
@@ -141,21 +144,13 @@ final class Attempt {
                 show(missed.output(), world);
                 throw missed;
             } catch (RemoteException failed) {
-                if (!failed.retryable() || tries == TRIES) {
+                if (!failed.retryable() || backoff.exhausted()) {
                     throw failed;
                 }
-                world.say("try " + tries + " of " + TRIES + " failed: " + Cause.of(failed));
+                world.say("try " + backoff.attempt() + " of " + RETRIES.maxAttempts() + " failed: " + Cause.of(failed));
             }
-            backOff(pause);
-            pause = pause.multipliedBy(2);
+            stop.interrupting(backoff::awaitNext);
         }
-    }
-
-    private void backOff(Duration pause) throws RemoteException, InterruptedException {
-        stop.interrupting(() -> {
-            sight.setting().pace().pause(pause);
-            return true;
-        });
     }
 
     /** A user's program may print any secret of the topology, not only those that this apply has resolved. */

@@ -3,8 +3,11 @@ package io.skep.plans.apply;
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The world one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
@@ -32,4 +35,41 @@ public interface World extends Window {
 
     /** Waits, or ends early with an exception when the run is broken off. */
     void pause(Duration duration) throws InterruptedException;
+
+    /** Starts a series of attempts on this run's clock. */
+    default Backoff backoff(Duration timeout, Duration delay) {
+        return RetryPolicy.ofTimeout(timeout, delay).start(this::now, this::pause);
+    }
+
+    /**
+     * Polls until the probe has a result, ignoring retryable errors.
+     *
+     * @param failure names the host and what did not happen; on timeout it is reported with the last attempt's error
+     */
+    default <T> T poll(Duration timeout, String failure, RetryPolicy.Probe<Optional<T>, RemoteException> probe)
+            throws RemoteException, InterruptedException {
+        Backoff backoff = backoff(timeout, Duration.ofMillis(700));
+        RemoteException lastError;
+        do {
+            lastError = null;
+            try {
+                Optional<T> result = probe.run();
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            } catch (RemoteException error) {
+                if (!error.retryable()) {
+                    throw error;
+                }
+                lastError = error;
+            }
+        } while (backoff.awaitNext());
+        String timedOut = failure + " within " + timeout.toSeconds() + " s";
+        if (lastError == null) {
+            throw new RemoteException(timedOut, true);
+        }
+        String reason = Objects.requireNonNullElse(
+                lastError.getMessage(), lastError.getClass().getSimpleName());
+        throw new RemoteException(timedOut + ": " + reason, true, lastError);
+    }
 }

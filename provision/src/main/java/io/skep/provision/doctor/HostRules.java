@@ -1,5 +1,6 @@
 package io.skep.provision.doctor;
 
+import io.skep.plans.text.net.Cidr;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,9 +160,9 @@ public record HostRules(List<String> written, boolean usual) {
     private static Optional<String> overlap(HostSight sight, List<String> pools) {
         for (String pool : pools) {
             for (String route : sight.routes()) {
-                Optional<Range4> network = Range4.parse(route);
+                Optional<Cidr> network = Cidr.parse(route).filter(block -> !block.isIpv6());
                 if (network.isPresent()
-                        && Range4.parse(pool).filter(network.get()::overlaps).isPresent()) {
+                        && Cidr.parse(pool).filter(network.get()::overlaps).isPresent()) {
                     return Optional.of(
                             "its route to " + route + " overlaps " + pool + ", which overlays get addresses from");
                 }

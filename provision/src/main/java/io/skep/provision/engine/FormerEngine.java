@@ -4,10 +4,10 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,14 +36,13 @@ record FormerEngine(EngineHost host, String version, boolean member) {
         if (!member) {
             return;
         }
-        Instant end = host.world().now().plus(LIMIT);
+        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
         String state = membership();
         while (!MEMBER.contains(state)) {
-            if (host.world().now().isAfter(end)) {
+            if (!backoff.awaitNext()) {
                 throw new UserError(host.name() + ": the new Docker Engine does not come back into its swarm; it is "
                         + state + " there. " + host.journal());
             }
-            host.world().pause(PAUSE);
             state = membership();
         }
     }

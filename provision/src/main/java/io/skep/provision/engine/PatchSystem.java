@@ -7,12 +7,12 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,16 +90,15 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
     }
 
     private static void awaitEngine(EngineHost host) throws RemoteException, InterruptedException {
-        Instant end = host.world().now().plus(LIMIT);
+        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
         for (Optional<String> why = away(host); why.isPresent(); why = away(host)) {
-            if (host.world().now().isAfter(end)) {
+            if (!backoff.awaitNext()) {
                 throw new RemoteException(
                         host.name() + " is not back " + LIMIT.toMinutes()
                                 + " minutes after its packages were upgraded: " + why.get()
                                 + ". Look at its console, and run skep apply",
                         false);
             }
-            host.world().pause(PAUSE);
         }
     }
 

@@ -88,8 +88,7 @@ final class Authority {
     static Entries settled(World world) throws RemoteException, InterruptedException {
         List<String> down = new ArrayList<>();
         try {
-            return Patience.until(
-                    world,
+            return world.poll(
                     LIMIT,
                     "the nodes have not all got the swarm's new root certificate",
                     () -> Managers.once(world, manager -> settled(manager, down)));

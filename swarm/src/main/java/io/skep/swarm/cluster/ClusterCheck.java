@@ -1,5 +1,6 @@
 package io.skep.swarm.cluster;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -55,18 +56,18 @@ record ClusterCheck(Entries body, BiConsumer<String, String> wrong) {
 
     private void pools() {
         long size = Values.longOf(body, SUBNET).orElse(USUAL_SUBNET);
-        List<AddressRange> before = new ArrayList<>();
+        List<Cidr> before = new ArrayList<>();
         for (String text : Values.textsOf(body, POOL)) {
-            Optional<AddressRange> range = AddressRange.parse(text).filter(_ -> text.contains("/"));
+            Optional<Cidr> range = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
             if (range.isEmpty()) {
                 wrong(POOL, "\"" + text + "\" in " + POOL + " is no IPv4 subnet such as 10.20.0.0/16.");
                 continue;
             }
-            if (size < range.get().length()) {
+            if (size < range.get().prefixLength()) {
                 wrong(
                         body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
                         "subnets of size " + size + " do not fit into " + text + "; subnet_size must be "
-                                + range.get().length() + " to 29.");
+                                + range.get().prefixLength() + " to 29.");
             }
             if (before.stream().anyMatch(range.get()::overlaps)) {
                 wrong(POOL, "\"" + text + "\" in " + POOL + " overlaps one before it.");

@@ -20,8 +20,7 @@ public final class Farewell {
     public static Optional<Membership> membership(World world, Address host) throws InterruptedException {
         Duration limit = expectedToAnswer(world, host) ? RETURN : Duration.ZERO;
         try {
-            return Optional.of(Patience.until(
-                    world,
+            return Optional.of(world.poll(
                     limit,
                     host.label() + ": it did not answer",
                     () -> Optional.of(Membership.of(Engines.look(world, host)))));

@@ -5,6 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.net.Cidr;
 import io.skep.swarm.document.Names;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,10 +71,13 @@ record HostAddresses(String host, List<On> all) {
         if (literal(text)) {
             return text;
         }
-        Optional<AddressRange> subnet = AddressRange.parse(text);
+        Optional<Cidr> subnet = Cidr.parseIpv4(text);
         Optional<String> found = all.stream()
                 .filter(each -> subnet.isPresent()
-                        ? subnet.get().holds(each.address()) && !each.enginesOwn()
+                        ? Cidr.parseIpv4(each.address())
+                                        .filter(subnet.get()::contains)
+                                        .isPresent()
+                                && !each.enginesOwn()
                         : each.device().equals(text))
                 .map(On::address)
                 .findFirst();

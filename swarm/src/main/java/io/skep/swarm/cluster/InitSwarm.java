@@ -48,8 +48,7 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
         } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
             throw taken("is in a swarm already (" + before.state() + ") " + before.trouble());
         }
-        Membership membership = Patience.until(
-                world,
+        Membership membership = world.poll(
                 LIMIT,
                 Names.shown(host) + ": the swarm it began has no leader",
                 () -> Optional.of(Membership.of(engine))

@@ -143,11 +143,8 @@ public final class Managers {
      * again for a while, as a swarm that elects a leader answers nobody.
      */
     public static <T> T act(World world, Act<T> act) throws RemoteException, InterruptedException {
-        return Patience.until(
-                world,
-                NO_LEADER_LIMIT,
-                "no manager of the swarm did what was asked",
-                () -> Optional.of(once(world, act)));
+        return world.poll(
+                NO_LEADER_LIMIT, "no manager of the swarm did what was asked", () -> Optional.of(once(world, act)));
     }
 
     /** Does something through the first manager that can do it, without asking any of them twice. */

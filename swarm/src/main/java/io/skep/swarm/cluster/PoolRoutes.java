@@ -5,6 +5,7 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Names;
@@ -25,12 +26,10 @@ final class PoolRoutes {
         Output routes = window.look(host).look(ASK);
         for (String line : routes.out().lines().toList()) {
             String to = line.strip().split("\\s+", 2)[0];
-            Optional<AddressRange> route = AddressRange.parse(to);
+            Optional<Cidr> route = Cidr.parseIpv4(to);
             for (String pool : Values.textsOf(spec, "default_addr_pool")) {
                 if (route.isPresent()
-                        && AddressRange.parse(pool)
-                                .filter(route.get()::overlaps)
-                                .isPresent()) {
+                        && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
                             Names.shown(host) + ": default_addr_pool " + pool + " overlaps its route to " + to
                                     + " (" + line.strip() + "): nodes would no longer reach what is there, and the"

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
@@ -42,8 +41,7 @@ public record RemoveContent(Address address) implements Step {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
             return Entries.NONE;
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 "The " + address.kind() + " " + Names.docker(address) + " is still used",
                 () -> Managers.once(world, manager -> remove(manager, world, address, kept)));

@@ -10,7 +10,6 @@ import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Membership;
 import io.skep.swarm.cluster.NewCluster;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
@@ -47,8 +46,7 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
     public Entries run(World world) throws RemoteException, InterruptedException {
         EngineApi engine = Engines.act(world, host);
         // An engine that does not yet take itself for a manager must not be asked: it would answer nobody any more.
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT,
                 Names.shown(host) + ": its engine does not take itself for a manager",
                 () -> Optional.of(unlocked(Membership.of(engine))).filter(Membership::manager));
@@ -59,8 +57,7 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
         } else {
             refuseOthers(engine, before);
         }
-        Membership after = Patience.until(
-                world,
+        Membership after = world.poll(
                 LIMIT,
                 Names.shown(host) + ": the swarm still has no leader",
                 () -> Optional.of(Membership.of(engine)).filter(now -> now.manager() && !now.leaderless()));

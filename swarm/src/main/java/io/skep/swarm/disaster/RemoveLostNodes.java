@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
@@ -46,8 +45,7 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
     @Override
     public Entries run(World world) throws RemoteException, InterruptedException {
         EngineApi engine = Engines.act(world, host);
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 Names.shown(host) + ": the entries of lost nodes were not removed",
                 () -> Optional.of(removed(world, engine)));

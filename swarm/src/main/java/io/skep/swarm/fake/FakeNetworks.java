@@ -1,12 +1,12 @@
 package io.skep.swarm.fake;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.swarm.engineapi.Json;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,8 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 final class FakeNetworks {
 
     private static final String KIND = "networks";
-    private static final Pattern IPV4 = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)/(\\d+)");
-    private static final int BITS = 32;
 
     private final FakeStore store;
     private final FakeTasks tasks;
@@ -77,13 +75,13 @@ final class FakeNetworks {
             ObjectNode pool = (ObjectNode) each;
             // The swarm keeps no auxiliary addresses.
             pool.remove("AuxiliaryAddresses");
-            Matcher subnet = IPV4.matcher(pool.path("Subnet").asString(""));
-            if (subnet.matches()) {
-                if (taken().stream().anyMatch(other -> overlap(subnet, other))) {
+            Optional<Cidr> subnet = ipv4(pool.path("Subnet").asString(""));
+            if (subnet.isPresent()) {
+                if (taken().stream().anyMatch(subnet.get()::overlaps)) {
                     return false;
                 }
                 if (!pool.has("Gateway")) {
-                    pool.put("Gateway", dotted(first(subnet) + 1));
+                    pool.put("Gateway", subnet.get().address(BigInteger.ONE));
                 }
             }
         }
@@ -135,50 +133,28 @@ final class FakeNetworks {
 
     /** The next subnet of the pool that nobody has. */
     private String free() {
-        Matcher pool = IPV4.matcher(begun.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"));
-        int size = begun.path("SubnetSize").asInt(24);
-        if (!pool.matches()) {
-            throw new IllegalStateException("the fake engine knows IPv4 pools only");
+        Cidr pool = ipv4(begun.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"))
+                .orElseThrow(() -> new IllegalStateException("the fake engine knows IPv4 pools only"));
+        List<Cidr> taken = taken();
+        Cidr next =
+                new Cidr(pool.network(), pool.bits(), begun.path("SubnetSize").asInt(24));
+        while (taken.stream().anyMatch(next::overlaps)) {
+            next = new Cidr(next.end(), next.bits(), next.prefixLength());
         }
-        List<Matcher> taken = taken();
-        for (long start = first(pool); ; start += 1L << (BITS - size)) {
-            Matcher next = IPV4.matcher(dotted(start) + "/" + size);
-            if (next.matches() && taken.stream().noneMatch(other -> overlap(next, other))) {
-                return next.group();
-            }
-        }
+        return next.toString();
     }
 
-    private List<Matcher> taken() {
-        List<Matcher> taken = new ArrayList<>();
+    private List<Cidr> taken() {
+        List<Cidr> taken = new ArrayList<>();
         for (ObjectNode network : store.list(KIND)) {
             for (JsonNode pool : network.path("IPAM").path("Config")) {
-                Matcher subnet = IPV4.matcher(pool.path("Subnet").asString(""));
-                if (subnet.matches()) {
-                    taken.add(subnet);
-                }
+                ipv4(pool.path("Subnet").asString("")).ifPresent(taken::add);
             }
         }
         return taken;
     }
 
-    private static boolean overlap(Matcher one, Matcher other) {
-        return first(one) < first(other) + size(other) && first(other) < first(one) + size(one);
-    }
-
-    private static long size(Matcher subnet) {
-        return 1L << (BITS - Integer.parseInt(subnet.group(5)));
-    }
-
-    private static long first(Matcher subnet) {
-        long number = 0;
-        for (int part = 1; part <= 4; part++) {
-            number = number << Byte.SIZE | Integer.parseInt(subnet.group(part));
-        }
-        return number & -size(subnet);
-    }
-
-    private static String dotted(long number) {
-        return (number >> 24) + "." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255);
+    private static Optional<Cidr> ipv4(String text) {
+        return Cidr.parse(text).filter(block -> !block.isIpv6());
     }
 }

@@ -5,6 +5,7 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Target;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.state.form.Sha256;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -16,7 +17,6 @@ import io.skep.swarm.engineapi.Json;
 import io.skep.swarm.engineapi.Route;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -76,10 +76,10 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
     private ObjectNode allocated(EngineApi manager, World world, ObjectNode made)
             throws RemoteException, InterruptedException {
         Route route = Route.to("/networks", made.path("Id").asString(""));
-        Instant end = world.now().plus(ALLOCATION);
+        Backoff backoff = world.backoff(ALLOCATION, PAUSE);
         ObjectNode network = made;
         while (network.path("Driver").asString("").isEmpty()) {
-            if (world.now().isAfter(end)) {
+            if (!backoff.awaitNext()) {
                 manager.delete(route);
                 throw new RemoteException(
                         "The swarm gives network " + Names.docker(address)
@@ -87,7 +87,6 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
                                 + " To see why, type on the leader: journalctl -u docker | grep 'Failed allocation'",
                         false);
             }
-            world.pause(PAUSE);
             network = manager.object(route);
         }
         return network;

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.OwnLabels;
 import io.skep.swarm.document.Writing;
@@ -50,8 +49,7 @@ public record LeaveFormerNetwork(Address address) implements Step {
         String present = RemoveFormerNetwork.present(world, address);
         List<String> left = Managers.act(world, manager -> leave(manager, world, present));
         for (String service : left) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     "A service did not leave network " + Names.docker(address),
                     () -> Managers.once(world, manager -> settled(manager, service)));

@@ -1,5 +1,6 @@
 package io.skep.swarm.network;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;
@@ -109,12 +110,12 @@ final class NetworkCheck implements Consumer<Item> {
         if (text.isEmpty()) {
             return;
         }
-        Optional<Cidr> part = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::address);
+        Optional<Cidr> part = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
         if (part.isEmpty()) {
             wrong(item, at + key, "has the " + key + " \"" + text.get() + "\"; it is " + form + ".");
         } else if (!pool.entries().containsKey("subnet")) {
             wrong(item, at + key, "has a " + key + " but no subnet. Write the subnet it is in.");
-        } else if (subnet.isPresent() && !subnet.get().holds(part.get())) {
+        } else if (subnet.isPresent() && !subnet.get().contains(part.get())) {
             wrong(
                     item,
                     at + key,

@@ -11,6 +11,7 @@ import io.skep.plans.resource.ResourceType;
 import io.skep.plans.resource.Seen;
 import io.skep.plans.resource.Target;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.BlockType;

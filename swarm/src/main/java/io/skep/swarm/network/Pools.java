@@ -1,5 +1,6 @@
 package io.skep.swarm.network;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Items;

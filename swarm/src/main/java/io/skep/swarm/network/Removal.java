@@ -6,7 +6,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
@@ -50,8 +49,7 @@ final class Removal {
         String name = Names.docker(address);
         List<String> removed = new ArrayList<>();
         boolean left = limit.equals(OF_UPDATES);
-        Patience.until(
-                world,
+        world.poll(
                 limit,
                 "Network " + name + " could not be removed",
                 () -> Optional.of(Managers.once(world, manager -> {
@@ -99,8 +97,7 @@ final class Removal {
 
     private static void waitOn(World world, Address node, String name, String id) throws InterruptedException {
         try {
-            Patience.until(
-                    world,
+            world.poll(
                     ON_NODES,
                     Names.shown(node) + ": the network is still there",
                     () -> Engines.look(world, node)

@@ -4,8 +4,10 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Change;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.resource.Seen;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +37,7 @@ public record Subnets(boolean chosen, List<Cidr> all, long usable) {
         for (Entries pool : pools) {
             Optional<Cidr> subnet = Pools.cidr(pool, "subnet").filter(each -> !each.isIpv6());
             if (subnet.isPresent()) {
-                usable += Pools.cidr(pool, "ip_range").orElse(subnet.get()).usableOf(subnet.get());
+                usable += usable(Pools.cidr(pool, "ip_range").orElse(subnet.get()), subnet.get());
             }
         }
         List<Cidr> all = pools.stream()
@@ -53,5 +55,16 @@ public record Subnets(boolean chosen, List<Cidr> all, long usable) {
 
     private static boolean says(Entries spec, String key, String word) {
         return Values.textOf(spec, key).orElse(word).equals(word);
+    }
+
+    /** Counts the addresses of a range, without the network and broadcast addresses of its subnet. */
+    private static long usable(Cidr range, Cidr subnet) {
+        int reserved = (range.network().equals(subnet.network()) ? 1 : 0)
+                + (range.end().equals(subnet.end()) ? 1 : 0);
+        return range.size()
+                .subtract(BigInteger.valueOf(reserved))
+                .max(BigInteger.ZERO)
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 }

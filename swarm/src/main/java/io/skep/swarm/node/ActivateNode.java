@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -30,8 +29,7 @@ public record ActivateNode(Address address) implements Step {
         String id = Memberships.requiredId(world, address);
         Clearance.leftBehind(world, id).fall(world);
         Clearance.set(world, id, "active");
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 address.label() + " will take tasks, but the managers do not show it as ready",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(Memberships.route(id))))

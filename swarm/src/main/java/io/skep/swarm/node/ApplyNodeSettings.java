@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.OwnLabels;
 import io.skep.swarm.document.Writing;
 import java.time.Duration;
@@ -42,8 +41,7 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
                 world,
                 manager -> manager.revise(
                         Memberships.route(id), Memberships.update(id), current -> patch(current, wanted, dropped)));
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": the managers do not show it as ready",
                 () -> settled(Managers.once(world, manager -> manager.object(Memberships.route(id))), wanted)

@@ -8,7 +8,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.engineapi.Route;
 import java.time.Duration;
@@ -74,8 +73,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     private void settle(World world, String id) throws RemoteException, InterruptedException {
         try {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": the services are not what they were",
                     () -> wrong(world, id).isEmpty() ? Optional.of(true) : Optional.empty());

@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -59,8 +58,7 @@ public record DemoteNode(Address address, String swarm) implements Step {
                     manager -> manager.revise(
                             Memberships.route(id), Memberships.update(id), current -> current.put("Role", "worker")));
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it was demoted and still is a manager",
                 () -> Managers.once(world, manager -> manager.find(Memberships.route(id)))

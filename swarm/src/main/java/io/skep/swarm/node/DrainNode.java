@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
 import java.time.Duration;
@@ -51,8 +50,7 @@ public record DrainNode(Address address) implements Step {
         }
         boolean drained = Managers.act(world, manager -> drain(manager, id.get()));
         if (drained) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": tasks still run on it",
                     () -> Managers.once(world, manager -> idle(manager, id.get())));

@@ -11,7 +11,6 @@ import io.skep.swarm.cluster.Leftover;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Membership;
 import io.skep.swarm.cluster.NodeAddresses;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.Route;
@@ -40,8 +39,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
     public Entries run(World world) throws RemoteException, InterruptedException {
         EngineApi engine = Engines.act(world, address);
         Instant end = world.now().plus(LIMIT);
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT.plusSeconds(30),
                 address.label() + ": its engine is still starting its swarm part",
                 // A join that goes on in the background for good is one that failed.
@@ -61,13 +59,12 @@ public record JoinNode(Address address, Entries spec) implements Step {
         if (before.inactive()) {
             join(world, engine);
         }
-        String id = Patience.until(
-                world,
+        String id = world.poll(
                 LIMIT,
                 address.label() + ": it did not become a member of the swarm",
                 () -> joined(Membership.of(engine)));
-        Entries outputs = Patience.until(
-                world, LIMIT, address.label() + ": the managers do not show it as ready", () -> ready(world, id));
+        Entries outputs =
+                world.poll(LIMIT, address.label() + ": the managers do not show it as ready", () -> ready(world, id));
         // Meanwhile another that joined may have ended the ways around on all hosts, before this one was laid.
         if (!around.isEmpty() && FormerAddress.all(world).isEmpty()) {
             Detour.end(world.connect(address.as("host")));

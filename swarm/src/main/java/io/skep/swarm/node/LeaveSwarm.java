@@ -9,7 +9,6 @@ import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Farewell;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
 import io.skep.swarm.service.ServiceType;
@@ -55,8 +54,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         EngineApi engine = Engines.act(world, address);
         Membership now = before.get();
         if (now.manager() && demoted(world, recorded.get())) {
-            now = Patience.until(
-                    world,
+            now = world.poll(
                     LIMIT,
                     address.label() + ": it was demoted and still takes itself for a manager",
                     () -> Optional.of(Membership.of(engine)).filter(own -> !own.manager()));

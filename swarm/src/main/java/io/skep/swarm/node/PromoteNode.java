@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -37,8 +36,7 @@ public record PromoteNode(Address address) implements Step {
             return manager.revise(
                     Memberships.route(id), Memberships.update(id), current -> current.put("Role", NodeType.MANAGER));
         });
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it was promoted and is not reached as a manager",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(Memberships.route(id))))

@@ -3,7 +3,6 @@ package io.skep.swarm.node;
 import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.Route;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +53,7 @@ record Quorum(int left, int reachable, boolean manager) {
 
     /** Waits until the other managers that answer are a majority while this one is away; nobody is missed where it is the only one. */
     static void spared(World world, String name, String id) throws RemoteException, InterruptedException {
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 name
                         + " is not touched: without it the managers that answer are no majority; bring the others back and run"
@@ -84,7 +82,7 @@ record Quorum(int left, int reachable, boolean manager) {
 
     /** After a change of leader every node is unknown for some seconds: that is waited for, not judged. */
     static Quorum read(World world, String id) throws RemoteException, InterruptedException {
-        return Patience.until(world, LIMIT, "the managers do not know the state of the nodes", () -> {
+        return world.poll(LIMIT, "the managers do not know the state of the nodes", () -> {
             List<ObjectNode> entries = Managers.once(world, manager -> manager.list(Route.to("/nodes")));
             boolean unknown = entries.stream()
                     .anyMatch(entry -> Memberships.manager(entry)

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.EngineApi;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,8 +34,7 @@ public record RemoveNode(Address address) implements Step {
     public Entries run(World world) throws RemoteException, InterruptedException {
         Optional<String> id = Memberships.recordedId(world, address);
         if (id.isPresent() && !(Managers.find(world) instanceof Managers.Found.Gone)) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": the managers did not remove its entry",
                     () -> Managers.once(world, manager -> removed(manager, id.get())));

@@ -4,10 +4,10 @@ import io.skep.plans.apply.Step;
 import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Words;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.Route;
@@ -88,9 +88,9 @@ public record RenewAddresses(Address address) implements Step {
         return Optional.of(manager.object(Memberships.route(id))).filter(holds);
     }
 
-    private static <T> void await(World world, Address node, Patience.Question<T> question)
+    private static <T> void await(World world, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> question)
             throws RemoteException, InterruptedException {
-        Patience.until(world, LIMIT, node.label() + ": it did not change its role", question);
+        world.poll(LIMIT, node.label() + ": it did not change its role", question);
     }
 
     /** A host that does not answer keeps what leads to where nobody is; it ends when the host starts again. */

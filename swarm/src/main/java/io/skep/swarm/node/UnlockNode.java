@@ -9,7 +9,6 @@ import io.skep.swarm.cluster.Autolock;
 import io.skep.swarm.cluster.Engines;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.cluster.Membership;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.engineapi.Json;
@@ -39,8 +38,7 @@ public record UnlockNode(Address address) implements Step {
     public Entries run(World world) throws RemoteException, InterruptedException {
         String id = Memberships.requiredId(world, address);
         EngineApi engine = Engines.act(world, address);
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT,
                 address.label() + ": its engine is still starting its swarm part",
                 () -> Optional.of(Membership.of(engine))
@@ -48,8 +46,7 @@ public record UnlockNode(Address address) implements Step {
         if (before.locked()) {
             unlock(world, engine);
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it is not reached as a manager",
                 () -> Managers.once(world, manager -> manager.find(Memberships.route(id)))

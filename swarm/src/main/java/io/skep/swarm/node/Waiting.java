@@ -3,7 +3,6 @@ package io.skep.swarm.node;
 import io.skep.plans.apply.World;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Words;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +35,7 @@ final class Waiting {
      */
     List<Standing> until(String late, Predicate<Standing> well) throws RemoteException, InterruptedException {
         try {
-            return Patience.until(world, LIMIT, late, () -> once(well));
+            return world.poll(LIMIT, late, () -> once(well));
         } catch (RemoteException over) {
             throw over.retryable() ? new RemoteException(Words.of(over) + named() + purpose.next(), false, over) : over;
         }

@@ -5,10 +5,10 @@ import io.skep.plans.plan.StepGraph;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Planned;
 import io.skep.plans.text.Diagnostic;
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Cluster;
-import io.skep.swarm.network.Cidr;
 import io.skep.swarm.network.Subnets;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class SubnetsApart implements OrderRule {
             Optional<Used> before = widest.filter(other ->
                     other.subnet().overlaps(each.subnet()) && !other.network().equals(each.network()));
             before.ifPresent(other -> said.add(overlap(planned, other, each)));
-            if (widest.filter(other -> other.subnet().holds(each.subnet())).isEmpty()) {
+            if (widest.filter(other -> other.subnet().contains(each.subnet())).isEmpty()) {
                 widest = Optional.of(each);
             }
         }

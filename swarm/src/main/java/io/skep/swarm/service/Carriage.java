@@ -4,13 +4,13 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.Managers;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.Words;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -103,17 +103,16 @@ final class Carriage {
             return;
         }
         Command knock = knock(address.get(), published.get());
-        Instant end = world.now().plus(LIMIT);
+        Backoff backoff = world.backoff(LIMIT, PAUSE);
         try {
             while (!world.look(host).look(knock).ok()) {
-                if (world.now().isAfter(end)) {
+                if (!backoff.awaitNext()) {
                     world.say("warning: service " + name + " converged, but port " + published(port)
                             + " does not answer on "
                             + Names.shown(host) + "; does the program listen on "
                             + Values.longOf(port, "target").orElse(0L) + "?");
                     return;
                 }
-                world.pause(PAUSE);
             }
         } catch (RemoteException silent) {
             world.say("warning: could not try port " + published(port) + " on " + Names.shown(host) + ": "

@@ -4,10 +4,10 @@ import io.skep.plans.apply.World;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.Words;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -34,7 +34,7 @@ final class NameProbe {
 
     private static String asked(World world, String name, long process, Address host) throws InterruptedException {
         String place = Names.shown(host);
-        Instant end = world.now().plus(LIMIT);
+        Backoff backoff = world.backoff(LIMIT, PAUSE);
         try {
             while (true) {
                 Output output = world.look(host).look(NameQuestion.to(process, name));
@@ -42,12 +42,11 @@ final class NameProbe {
                 if (reply.isPresent() && reply.get().answers() > 0) {
                     return "the name " + name + " resolves in its task on " + place;
                 }
-                if (world.now().isAfter(end)) {
+                if (!backoff.awaitNext()) {
                     return "warning: service " + name + " runs, but its name does not resolve in its task on " + place
                             + ": " + why(output, reply)
                             + ". Until that is mended, publish a port with mode = \"host\" and use the host's address";
                 }
-                world.pause(PAUSE);
             }
         } catch (RemoteException silent) {
             return "warning: could not try the name " + name + " on " + place + ": " + Words.of(silent);

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.OwnLabels;
 import io.skep.swarm.engineapi.EngineApi;
@@ -44,8 +43,7 @@ public record RemoveService(Address address) implements Step {
         }
         Optional<String> id = Managers.act(world, manager -> remove(manager, world));
         if (id.isPresent()) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     "Tasks of the removed service " + Names.docker(address) + " did not stop",
                     () -> Managers.once(world, manager -> stopped(manager, id.get())));

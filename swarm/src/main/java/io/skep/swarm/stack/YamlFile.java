@@ -4,7 +4,7 @@ import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.data.CodePoints;
-import io.skep.plans.text.data.YamlInput;
+import io.skep.plans.text.data.YamlComposer;
 import io.skep.swarm.stack.Yaml.Entry;
 import io.skep.swarm.stack.Yaml.Items;
 import io.skep.swarm.stack.Yaml.Kind;
@@ -12,21 +12,14 @@ import io.skep.swarm.stack.Yaml.Mapping;
 import io.skep.swarm.stack.Yaml.Merging;
 import io.skep.swarm.stack.Yaml.Scalar;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.MappingStartEvent;
-import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -36,48 +29,31 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * Reads one document of YAML as Compose files are written: the core schema of YAML 1.2 with anchors, the merge keys of YAML 1.1 and
  * Compose's tags {@code !reset} and {@code !override}. It is not the language of topologies: {@code ${}} is left as it is.
  */
-final class YamlFile {
+final class YamlFile extends YamlComposer<Yaml> {
 
     private static final int DEEPEST = 100;
     private static final int MOST_ALIASED = 100_000;
-    private static final int MAX_VALUES = 250_000;
     private static final Pattern NOTHING = Pattern.compile("null|Null|NULL|~|");
     private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
     private static final Pattern TIMESTAMP =
             Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d\\d?(\\.\\d+)?(Z|[-+]\\d\\d:\\d\\d)?)?");
     private static final String STRING = "tag:yaml.org,2002:str";
 
-    private record Anchored(Yaml value, int size) {}
-
-    private static final class Refused extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Refused() {
-            super("reported", null, false, false);
-        }
-    }
-
     private final SourceFile source;
     private final CodePoints offsets;
     private final Diagnostics problems;
-    private final Iterator<Event> events;
-    private final Map<Anchor, Anchored> anchors = new HashMap<>();
-    private int depth;
-    private int size;
 
-    private YamlFile(SourceFile source, Diagnostics problems, Iterator<Event> events) {
+    private YamlFile(SourceFile source, Diagnostics problems) {
+        super(source, problems, "Compose", DEEPEST);
         this.source = source;
         this.offsets = new CodePoints(source.text());
         this.problems = problems;
-        this.events = events;
     }
 
     /** The outermost mapping of a file; empty where the file is none, which is reported. */
     static Optional<Mapping> read(SourceFile source, Diagnostics problems) {
         try {
-            Iterator<Event> events =
-                    YamlInput.events(source.name(), source.text()).iterator();
-            Yaml root = new YamlFile(source, problems, events).root();
+            Yaml root = new YamlFile(source, problems).root();
             if (root instanceof Mapping mapping) {
                 return Optional.of(mapping);
             }
@@ -90,7 +66,7 @@ final class YamlFile {
             problems.error("Invalid YAML", "It cannot be understood here: " + wrong.getProblem() + ".", place);
         } catch (YamlEngineException wrong) {
             problems.error("Invalid YAML", "It cannot be understood: " + wrong.getMessage(), source.range(0, 0));
-        } catch (Refused reported) {
+        } catch (YamlRejectedException reported) {
             return Optional.empty();
         }
         return Optional.empty();
@@ -98,70 +74,41 @@ final class YamlFile {
 
     /** Returns the only document with content. Empty documents after it, as a closing {@code ---} leaves, are ignored. */
     private Yaml root() {
-        List<Yaml> documents = new ArrayList<>();
-        while (events.hasNext()) {
-            Event event = events.next();
-            switch (event.getEventId()) {
-                case StreamStart, StreamEnd, DocumentStart, DocumentEnd, Comment -> {}
-                default -> {
-                    Yaml document = value(event);
-                    if (documents.isEmpty()) {
-                        documents.add(document);
-                    } else if (!Yaml.nothing(document)) {
-                        throw refuse("Several documents", "A Compose file holds one document of YAML.", range(event));
-                    }
-                }
+        Optional<Yaml> root = nextDocument().map(this::readNode);
+        for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
+            if (!Yaml.nothing(readNode(next.get()))) {
+                throw reject("Several documents", "A Compose file holds one document of YAML.", range(next.get()));
             }
         }
-        if (documents.isEmpty() || Yaml.nothing(documents.getFirst())) {
-            throw refuse(
-                    "Empty Compose file",
-                    source.name() + " has no content. Restore the file, or remove it from the stack.",
-                    source.range(0, 0));
-        }
-        return documents.getFirst();
+        return root.filter(document -> !Yaml.nothing(document))
+                .orElseThrow(() -> reject(
+                        "Empty Compose file",
+                        source.name() + " has no content. Restore the file, or remove it from the stack.",
+                        source.range(0, 0)));
     }
 
-    private Yaml value(Event event) {
-        size++;
-        if (size > MAX_VALUES) {
-            throw refuse("Too many values", "A Compose file may hold at most 250,000 values.", range(event));
+    @Override
+    protected void checkAliasLimit(int aliasedValues, int allValues, Range range) {
+        if (allValues > MOST_ALIASED) {
+            throw reject("Too many aliases", "The aliases of this file stand for too many values.", range);
         }
-        int before = size;
-        Yaml value = switch (event) {
-            case AliasEvent alias -> alias(alias);
-            case ScalarEvent scalar -> scalar(scalar);
-            case MappingStartEvent mapping -> nested(mapping);
-            case CollectionStartEvent list -> nested(list);
-            default -> throw new IllegalStateException("no value begins with " + event.getEventId());
-        };
-        if (event instanceof NodeEvent node && !(event instanceof AliasEvent)) {
-            node.getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored(value, size - before + 1)));
-        }
-        return value;
     }
 
-    private Yaml alias(AliasEvent alias) {
-        Anchored anchored = anchors.get(alias.getAlias());
-        if (anchored == null) {
-            throw refuse("Unknown alias", "There is no anchor \"&" + alias.getAlias() + "\" above this.", range(alias));
-        }
-        size += anchored.size();
-        if (size > MOST_ALIASED) {
-            throw refuse("Too many aliases", "The aliases of this file stand for too many values.", range(alias));
-        }
-        return anchored.value();
+    @Override
+    protected Yaml key(ScalarEvent key, Range range) {
+        return Yaml.text(key.getValue(), range);
     }
 
-    private Yaml scalar(ScalarEvent scalar) {
+    @Override
+    protected Yaml scalar(ScalarEvent scalar, Range range) {
         String text = scalar.getValue();
         if (text.indexOf('\0') >= 0) {
-            throw refuse("Invalid character", "A value must not contain the character NUL.", range(scalar));
+            throw reject("Invalid character", "A value must not contain the character NUL.", range);
         }
         String tag = scalar.getTag().orElse("");
         Kind kind = !scalar.isPlain() || tag.equals(STRING) || tag.equals("!") ? Kind.TEXT : kind(text);
         String spelled = kind == Kind.TRUTH ? text.toLowerCase(Locale.ROOT) : text;
-        return new Scalar(spelled, kind, range(scalar), merging(tag, scalar));
+        return new Scalar(spelled, kind, range, merging(tag, scalar));
     }
 
     private static Kind kind(String text) {
@@ -177,53 +124,39 @@ final class YamlFile {
         return YamlNumber.parse(text).isPresent() ? Kind.NUMBER : Kind.TEXT;
     }
 
-    private Yaml nested(CollectionStartEvent start) {
-        depth++;
-        if (depth > DEEPEST) {
-            throw refuse("Nested too deeply", "Values may be nested " + DEEPEST + " levels deep.", range(start));
-        }
+    @Override
+    protected Yaml sequence(CollectionStartEvent start, Range range) {
         Merging merging = merging(start.getTag().orElse(""), start);
-        Yaml nested = start instanceof MappingStartEvent ? mapping(start, merging) : list(start, merging);
-        depth--;
-        return nested;
-    }
-
-    private Yaml list(CollectionStartEvent start, Merging merging) {
         List<Yaml> items = new ArrayList<>();
-        for (Event event = events.next(); event.getEventId() != Event.ID.SequenceEnd; event = events.next()) {
-            items.add(value(event));
-        }
-        return new Items(items, range(start), merging);
+        readItems(items::add);
+        return new Items(items, range, merging);
     }
 
-    private Yaml mapping(CollectionStartEvent start, Merging merging) {
+    @Override
+    protected Yaml mapping(CollectionStartEvent start, Range range) {
+        Merging merging = merging(start.getTag().orElse(""), start);
         SequencedMap<String, Entry> own = new LinkedHashMap<>();
         List<Mapping> merged = new ArrayList<>();
-        for (Event event = events.next(); event.getEventId() != Event.ID.MappingEnd; event = events.next()) {
-            if (!(event instanceof ScalarEvent key)) {
-                throw refuse("Invalid key", "A key is plain text.", range(event));
-            }
-            key.getAnchor()
-                    .ifPresent(anchor -> anchors.put(anchor, new Anchored(Yaml.text(key.getValue(), range(key)), 1)));
-            Yaml value = value(events.next());
-            if (key.isPlain() && key.getValue().equals("<<")) {
+        readEntries((key, keyNode, value) -> {
+            if (isMergeKey(key)) {
                 merged.addAll(bases(value));
             } else if (own.containsKey(key.getValue())) {
-                problems.error("Duplicate key", "The key \"" + key.getValue() + "\" is there already.", range(key));
+                problems.error(
+                        "Duplicate key", "The key \"" + key.getValue() + "\" is there already.", keyNode.range());
             } else {
-                own.put(key.getValue(), new Entry(range(key), value));
+                own.put(key.getValue(), new Entry(keyNode.range(), value));
             }
-        }
+        });
         // What is written here counts more than what is merged, and of that the first more than the next.
         merged.forEach(base -> base.entries().forEach(own::putIfAbsent));
-        return new Mapping(own, range(start), merging);
+        return new Mapping(own, range, merging);
     }
 
     private List<Mapping> bases(Yaml value) {
         List<Mapping> bases = new ArrayList<>();
         for (Yaml base : value instanceof Items list ? list.items() : List.of(value)) {
             if (!(base instanceof Mapping mapping)) {
-                throw refuse("Invalid merge key", "\"<<\" takes a mapping or a list of mappings.", base.range());
+                throw reject("Invalid merge key", "\"<<\" takes a mapping or a list of mappings.", base.range());
             }
             bases.add(mapping);
         }
@@ -243,7 +176,8 @@ final class YamlFile {
         };
     }
 
-    private Range range(Event event) {
+    @Override
+    protected Range range(Event event) {
         Mark start = event.getStartMark().orElseThrow();
         boolean whole = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
         return range(source, offsets, start, whole ? event.getEndMark().orElse(start) : start);
@@ -252,10 +186,5 @@ final class YamlFile {
     private static Range range(SourceFile source, CodePoints offsets, Mark start, Mark end) {
         int first = offsets.charOf(start.getIndex());
         return source.range(first, Math.max(first, offsets.charOf(end.getIndex())));
-    }
-
-    private Refused refuse(String summary, String detail, Range place) {
-        problems.error(summary, detail, place);
-        return new Refused();
     }
 }

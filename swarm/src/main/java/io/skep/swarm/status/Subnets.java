@@ -1,9 +1,11 @@
 package io.skep.swarm.status;
 
+import io.skep.plans.text.net.Cidr;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,9 +24,13 @@ final class Subnets {
             String id = network.path("Id").asString("");
             for (JsonNode pool : network.path("IPAM").path("Config")) {
                 String subnet = pool.path("Subnet").asString("");
-                if (subnet.matches("[0-9.]+/\\d{1,2}")) {
+                Optional<Cidr> block = Cidr.parse(subnet).filter(each -> !each.isIpv6());
+                if (block.isPresent()) {
                     sights.add(new SubnetSight(
-                            network.path("Name").asString(""), subnet, used(id, services, tasks), capacity(subnet)));
+                            network.path("Name").asString(""),
+                            subnet,
+                            used(id, services, tasks),
+                            capacity(block.get())));
                 }
             }
         }
@@ -56,8 +62,7 @@ final class Subnets {
     }
 
     /** Without the subnet's own address, its broadcast address and its gateway. */
-    private static long capacity(String subnet) {
-        int bits = 32 - Integer.parseInt(subnet.substring(subnet.indexOf('/') + 1));
-        return Math.max(0, (1L << bits) - 3);
+    private static long capacity(Cidr subnet) {
+        return Math.max(0, subnet.size().longValueExact() - 3);
     }
 }

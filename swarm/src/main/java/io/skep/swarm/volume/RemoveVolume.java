@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.cluster.Managers;
-import io.skep.swarm.cluster.Patience;
 import io.skep.swarm.document.Names;
 import io.skep.swarm.document.OwnLabels;
 import io.skep.swarm.document.Words;
@@ -37,8 +36,7 @@ public record RemoveVolume(Address address) implements Step {
             return Entries.NONE;
         }
         String name = Names.docker(address);
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 "Volume " + name + " could not be removed",
                 () -> Managers.once(world, manager -> remove(manager, world, name)));

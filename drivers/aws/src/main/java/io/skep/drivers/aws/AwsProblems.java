@@ -1,5 +1,6 @@
 package io.skep.drivers.aws;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -52,7 +53,7 @@ record AwsProblems(Entries settings, List<String> found) {
     private void ranges() {
         for (String setting : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, setting)) {
-                if (Cidr.parse(range).isEmpty()) {
+                if (Cidr.parseBlockOrAddress(range).isEmpty()) {
                     found.add(setting + ": \"" + range + "\" is no range of addresses; one looks like \"10.0.0.0/8\".");
                 }
             }

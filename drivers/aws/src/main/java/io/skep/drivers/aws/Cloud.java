@@ -1,14 +1,28 @@
 package io.skep.drivers.aws;
 
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
+import java.time.Duration;
 import java.util.function.Function;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
-/** EC2 in one region, for several threads. Throttled and lost requests were tried again before anything fails here. */
-record Cloud(Ec2Client client, String region, Patience patience) {
+/**
+ * EC2 in one region. Thread-safe. The SDK has already retried throttled and lost requests when a call fails.
+ *
+ * @param stateChange how to wait for an instance to start, stop or terminate
+ * @param consistency how to wait for a change to become visible in EC2's eventually consistent API
+ */
+record Cloud(Ec2Client client, String region, RetryPolicy stateChange, RetryPolicy consistency) {
+
+    /** Ten minutes. */
+    static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(200, Duration.ofSeconds(3));
+
+    /** One minute. */
+    static final RetryPolicy CONSISTENCY = RetryPolicy.ofAttempts(20, Duration.ofSeconds(3));
 
     /**
      * Sends one request.
@@ -33,14 +47,14 @@ record Cloud(Ec2Client client, String region, Patience patience) {
 
     /** The same about something made a moment ago: Amazon shows new things a few seconds late. */
     <T> T askAboutNew(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
-        for (int tries = 1; ; tries++) {
+        Backoff backoff = consistency.start();
+        while (true) {
             try {
                 return ask(action, request);
             } catch (Refused refused) {
-                if (!refused.notFound() || tries >= patience.triesForNew()) {
+                if (!refused.notFound() || !backoff.awaitNext()) {
                     throw refused;
                 }
-                patience.pause();
             }
         }
     }

@@ -2,6 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.NotSetUp;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,15 @@ final class Clouds {
 
     private final SdkHttpClient http;
     private final AwsCredentialsProvider credentials;
-    private final Patience patience;
+    private final RetryPolicy stateChange;
+    private final RetryPolicy consistency;
     private final Map<Where, Cloud> clouds = new ConcurrentHashMap<>();
 
-    Clouds(SdkHttpClient http, AwsCredentialsProvider credentials, Patience patience) {
+    Clouds(SdkHttpClient http, AwsCredentialsProvider credentials, RetryPolicy stateChange, RetryPolicy consistency) {
         this.http = http;
         this.credentials = credentials;
-        this.patience = patience;
+        this.stateChange = stateChange;
+        this.consistency = consistency;
     }
 
     /**
@@ -81,6 +84,6 @@ final class Clouds {
                                 .maxAttempts(TRIES)
                                 .build()));
         where.endpoint().map(URI::create).ifPresent(builder::endpointOverride);
-        return new Cloud(builder.build(), where.region(), patience);
+        return new Cloud(builder.build(), where.region(), stateChange, consistency);
     }
 }

@@ -44,7 +44,8 @@ final class Ec2Hosts {
         return new Ec2Hosts(new Clouds(
                 UrlConnectionHttpClient.create(),
                 DefaultCredentialsProvider.builder().build(),
-                Patience.USUAL));
+                Cloud.STATE_CHANGE,
+                Cloud.CONSISTENCY));
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {

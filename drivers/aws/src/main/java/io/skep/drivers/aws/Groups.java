@@ -4,6 +4,7 @@ import io.skep.drivers.ForeignHost;
 import io.skep.drivers.HostTag;
 import io.skep.plans.apply.Ownership;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,8 @@ record Groups(Cloud cloud) {
 
     /** Removes a group that no instance is in any more; Amazon notices that a few seconds late. */
     void remove(SecurityGroup group) throws RemoteException, InterruptedException {
-        for (int tries = 1; ; tries++) {
+        Backoff backoff = cloud.consistency().start();
+        while (true) {
             try {
                 cloud.ask(
                         "DeleteSecurityGroup",
@@ -60,10 +62,9 @@ record Groups(Cloud cloud) {
                 if (refused.notFound()) {
                     return;
                 }
-                if (!refused.code().equals(IN_USE) || tries >= cloud.patience().triesForNew()) {
+                if (!refused.code().equals(IN_USE) || !backoff.awaitNext()) {
                     throw refused;
                 }
-                cloud.patience().pause();
             }
         }
     }
@@ -112,14 +113,7 @@ record Groups(Cloud cloud) {
     /** One that another thread, or a request whose answer was lost, made a moment ago. */
     private String appearing(String vpc, String name, Marks marks, Refused duplicate)
             throws RemoteException, InterruptedException {
-        for (int tries = 1; tries <= cloud.patience().triesForNew(); tries++) {
-            Optional<String> there = find(vpc, name, marks);
-            if (there.isPresent()) {
-                return there.get();
-            }
-            cloud.patience().pause();
-        }
-        throw duplicate;
+        return cloud.consistency().poll(() -> find(vpc, name, marks)).orElseThrow(() -> duplicate);
     }
 
     private Optional<String> find(String vpc, String name, Marks marks) throws RemoteException, InterruptedException {
@@ -135,8 +129,8 @@ record Groups(Cloud cloud) {
     private void set(String id, List<Rule> wanted) throws RemoteException, InterruptedException {
         List<Rule> there = rules(id);
         List<Rule> missing = absent(wanted, there);
-        for (int tries = 1; !missing.isEmpty() && !allow(id, missing, tries); tries++) {
-            cloud.patience().pause();
+        Backoff backoff = cloud.consistency().start();
+        while (!missing.isEmpty() && !allow(id, missing, backoff)) {
             there = rules(id);
             missing = absent(wanted, there);
         }
@@ -166,8 +160,8 @@ record Groups(Cloud cloud) {
                 .toList();
     }
 
-    /** Amazon takes all or nothing: false where a lost answer, or another thread, has allowed some of it already. */
-    private boolean allow(String id, List<Rule> rules, int tries) throws RemoteException, InterruptedException {
+    /** Amazon takes all or nothing: false where a lost answer, or another thread, has allowed some of it already and the next attempt is due. */
+    private boolean allow(String id, List<Rule> rules, Backoff backoff) throws RemoteException, InterruptedException {
         try {
             cloud.askAboutNew(
                     "AuthorizeSecurityGroupIngress",
@@ -175,8 +169,7 @@ record Groups(Cloud cloud) {
                             .ipPermissions(rules.stream().map(Rule::permission).toList())));
             return true;
         } catch (Refused refused) {
-            if (refused.code().equals("InvalidPermission.Duplicate")
-                    && tries < cloud.patience().triesForNew()) {
+            if (refused.code().equals("InvalidPermission.Duplicate") && backoff.awaitNext()) {
                 return false;
             }
             throw refused;

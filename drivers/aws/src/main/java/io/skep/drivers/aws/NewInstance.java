@@ -84,12 +84,7 @@ record NewInstance(Cloud cloud, HostTag tag, AwsSettings settings, String loginL
     }
 
     private Optional<Instance> appearing() throws RemoteException, InterruptedException {
-        Optional<Instance> there = new Instances(cloud).of(tag);
-        for (int tries = 1; there.isEmpty() && tries < cloud.patience().triesForNew(); tries++) {
-            cloud.patience().pause();
-            there = new Instances(cloud).of(tag);
-        }
-        return there;
+        return cloud.consistency().poll(() -> new Instances(cloud).of(tag));
     }
 
     private RunInstancesRequest request(Image image, Place place, List<String> groups) {

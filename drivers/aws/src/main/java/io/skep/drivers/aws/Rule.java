@@ -1,5 +1,6 @@
 package io.skep.drivers.aws;
 
+import io.skep.plans.text.net.Cidr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +51,8 @@ record Rule(Ports ports, String source, String meaning) {
         }
         for (String written : settings.texts("open_ports")) {
             Ports.parse(written).ifPresent(ports -> {
-                rules.add(new Rule(ports, Cidr.EVERYBODY.toString(), OURS + "open_ports"));
-                rules.add(new Rule(ports, Cidr.EVERYBODY_BY_IPV6.toString(), OURS + "open_ports"));
+                rules.add(new Rule(ports, canonical("0.0.0.0/0"), OURS + "open_ports"));
+                rules.add(new Rule(ports, canonical("::/0"), OURS + "open_ports"));
             });
         }
         return distinct(rules);
@@ -95,13 +96,13 @@ record Rule(Ports ports, String source, String meaning) {
                 .ipProtocol(ports.protocol())
                 .fromPort(ports.first())
                 .toPort(ports.last());
-        Optional<Cidr> range = Cidr.parse(source);
+        Optional<Cidr> range = Cidr.parseBlockOrAddress(source);
         if (range.isEmpty()) {
             permission.userIdGroupPairs(UserIdGroupPair.builder()
                     .groupId(source)
                     .description(meaning)
                     .build());
-        } else if (range.get().ipv6()) {
+        } else if (range.get().isIpv6()) {
             permission.ipv6Ranges(
                     Ipv6Range.builder().cidrIpv6(source).description(meaning).build());
         } else {
@@ -112,7 +113,7 @@ record Rule(Ports ports, String source, String meaning) {
     }
 
     private static String canonical(String range) {
-        return Cidr.parse(range).map(Cidr::toString).orElse(range);
+        return Cidr.parseBlockOrAddress(range).map(Cidr::toString).orElse(range);
     }
 
     private static int port(@Nullable Integer port) {

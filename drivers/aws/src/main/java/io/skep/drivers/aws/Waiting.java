@@ -2,6 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.HostTag;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import java.util.function.Predicate;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
@@ -37,16 +38,16 @@ record Waiting(Cloud cloud, HostTag tag) {
     }
 
     private Instance until(String id, Predicate<Instance> there) throws RemoteException, InterruptedException {
-        for (int tries = 1; ; tries++) {
+        Backoff backoff = cloud.stateChange().start();
+        while (true) {
             Instance instance = look(id);
             if (there.test(instance)) {
                 return instance;
             }
-            if (tries >= cloud.patience().tries()) {
+            if (!backoff.awaitNext()) {
                 throw RemoteException.stillOpen("The instance " + id + " of host " + tag.name() + " is still "
                         + instance.state().nameAsString() + "; type the same again, which goes on waiting");
             }
-            cloud.patience().pause();
         }
     }
 

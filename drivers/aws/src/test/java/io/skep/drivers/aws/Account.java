@@ -2,6 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.drivers.Driver;
 import io.skep.plans.apply.Ownership;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Values;
 import java.io.IOException;
@@ -35,7 +36,8 @@ record Account(StrictEc2 way, Ec2Client plain) {
 
     private static final StaticCredentialsProvider CREDENTIALS =
             StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test"));
-    private static final Patience SHORT = new Patience(Duration.ofMillis(5), 100, 4);
+    private static final RetryPolicy STATE_CHANGE = RetryPolicy.ofAttempts(100, Duration.ofMillis(5));
+    private static final RetryPolicy CONSISTENCY = RetryPolicy.ofAttempts(4, Duration.ofMillis(5));
 
     static Account ofThisTest() {
         try {
@@ -59,7 +61,7 @@ record Account(StrictEc2 way, Ec2Client plain) {
     }
 
     Driver driver(StrictEc2 through) {
-        return new AwsDriver(() -> new Ec2Hosts(new Clouds(through, CREDENTIALS, SHORT)));
+        return new AwsDriver(() -> new Ec2Hosts(new Clouds(through, CREDENTIALS, STATE_CHANGE, CONSISTENCY)));
     }
 
     static Map<String, Value> settings(Map<String, ? extends Value> more) {

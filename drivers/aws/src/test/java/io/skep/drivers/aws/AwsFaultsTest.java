@@ -214,7 +214,8 @@ class AwsFaultsTest {
                 () -> {
                     throw SdkClientException.create("none in the chain");
                 },
-                Patience.USUAL);
+                Cloud.STATE_CHANGE,
+                Cloud.CONSISTENCY);
         Driver driver = new AwsDriver(() -> new Ec2Hosts(nobody));
 
         assertThatThrownBy(() -> driver.find(site(), tag("alpha")))

@@ -79,7 +79,7 @@ class AwsGroupsTest {
     @Test
     void rules_follow_their_settings_and_those_added_by_hand_stay() throws Exception {
         create(Map.of());
-        String own = new Groups(new Cloud(account.plain(), Account.REGION, Patience.USUAL))
+        String own = new Groups(new Cloud(account.plain(), Account.REGION, Cloud.STATE_CHANGE, Cloud.CONSISTENCY))
                 .of(tag())
                 .orElseThrow()
                 .groupId();

@@ -2,6 +2,7 @@ package io.skep.drivers.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -103,6 +104,6 @@ class SettingsTest {
         "2001:db8::1/32, 2001:db8:0:0:0:0:0:0/32",
     })
     void ranges_are_kept_as_amazon_keeps_them(String written, String kept) {
-        assertThat(Cidr.parse(written)).map(Cidr::toString).contains(kept);
+        assertThat(Cidr.parseBlockOrAddress(written)).map(Cidr::toString).contains(kept);
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.drivers.google;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -11,7 +12,6 @@ import java.util.regex.Pattern;
 /** What is wrong with settings that fit the schema, told before anything is asked of Google. */
 final class SettingProblems {
 
-    private static final Pattern RANGE = Pattern.compile("(?:\\d{1,3}\\.){3}\\d{1,3}(?:/\\d{1,2})?");
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
     private static final Pattern LABEL = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
     private static final Pattern LABEL_VALUE = Pattern.compile("[a-z0-9_-]{0,63}");
@@ -65,7 +65,7 @@ final class SettingProblems {
         }
         for (String ranges : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, ranges)) {
-                if (!RANGE.matcher(range).matches()) {
+                if (Cidr.parseIpv4(range).isEmpty()) {
                     problems.add(ranges + ": \"" + range + "\" is not an IPv4 range; one looks like 203.0.113.0/24.");
                 }
             }

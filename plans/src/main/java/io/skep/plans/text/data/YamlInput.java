@@ -1,18 +1,49 @@
 package io.skep.plans.text.data;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.scanner.ScannerImpl;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
+import org.snakeyaml.engine.v2.schema.Schema;
 import org.snakeyaml.engine.v2.tokens.ScalarToken;
 import org.snakeyaml.engine.v2.tokens.Token;
 
-/** Feeds the YAML of users' files to the parser. */
+/** The only place that configures and calls the YAML parser. Invalid input throws the parser's exceptions. */
 public final class YamlInput {
+
+    /** The deepest nesting that {@link #load} and {@link #compose} accept. */
+    public static final int MAX_DEPTH = DataLimits.DEPTH;
+
+    /** A document is nested more than {@link #MAX_DEPTH} levels deep. */
+    public static final class NestingTooDeepException extends YamlEngineException {
+        private static final long serialVersionUID = 1;
+
+        private final int line;
+
+        private NestingTooDeepException(int line) {
+            super("nested more than " + MAX_DEPTH + " levels deep");
+            this.line = line;
+        }
+
+        public int line() {
+            return line;
+        }
+    }
+
+    private static final int MAX_ALIASES = 1000;
 
     /** The parser copies a token once per buffer that it spans, so a small buffer makes long values quadratic. */
     private static final int MAX_BUFFER = 1 << 20;
@@ -23,18 +54,55 @@ public final class YamlInput {
     private YamlInput() {}
 
     /** Returns the events of a text, with marks. Iterating throws the parser's exceptions. */
-    public static Iterable<Event> events(String name, String text) {
-        return new Parse(settings(name, text)).parseString(withoutSeparatingTabs(text));
+    static Iterable<Event> events(String name, String text) {
+        return new Parse(settings(name, text).build()).parseString(withoutSeparatingTabs(text));
+    }
+
+    /** Reads one document into maps, lists and the scalars of a schema. Duplicate keys are an error. */
+    public static @Nullable Object load(String text, Schema schema) {
+        LoadSettings settings = settings("", text)
+                .setSchema(schema)
+                .setMaxAliasesForCollections(MAX_ALIASES)
+                .setAllowDuplicateKeys(false)
+                .setAllowRecursiveKeys(false)
+                .build();
+        return new Load(settings).loadFromString(checked(text));
+    }
+
+    /** Reads one document into nodes, keeping tags and positions. Aliases share their node, so the caller must not expand them. */
+    public static Optional<Node> compose(String text) {
+        LoadSettings settings = settings("", text)
+                .setMaxAliasesForCollections(Integer.MAX_VALUE)
+                .build();
+        return new Compose(settings).composeString(checked(text));
+    }
+
+    /** Returns the line of a mark, starting at 1. */
+    public static int line(Optional<Mark> mark) {
+        return mark.map(found -> found.getLine() + 1).orElse(1);
+    }
+
+    /** Returns the text to parse. The parser's composer recurses, so the depth is checked first. */
+    private static String checked(String text) {
+        String prepared = withoutSeparatingTabs(text);
+        int depth = 0;
+        for (Event event : new Parse(settings("", text).build()).parseString(prepared)) {
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > MAX_DEPTH) {
+                throw new NestingTooDeepException(line(event.getStartMark()));
+            }
+        }
+        return prepared;
     }
 
     /** YAML allows tabs between tokens, but the parser rejects them. Replaces those with spaces, so values and positions stay. */
-    public static String withoutSeparatingTabs(String text) {
+    private static String withoutSeparatingTabs(String text) {
         if (text.indexOf('\t') < 0) {
             return text;
         }
         char[] result = withIndentingTabsOnly(text);
         CodePoints offsets = new CodePoints(text);
-        LoadSettings settings = settings("", text);
+        LoadSettings settings = settings("", text).build();
         ScannerImpl scanner = new ScannerImpl(settings, new StreamReader(settings, new String(result)));
         int depth = 0;
         try {
@@ -88,12 +156,11 @@ public final class YamlInput {
         return end < 0 ? text.length() : end;
     }
 
-    private static LoadSettings settings(String name, String text) {
+    private static LoadSettingsBuilder settings(String name, String text) {
         return LoadSettings.builder()
                 .setLabel(name)
                 .setUseMarks(true)
                 .setCodePointLimit(Integer.MAX_VALUE)
-                .setBufferSize(Math.min(text.length() + 2, MAX_BUFFER))
-                .build();
+                .setBufferSize(Math.min(text.length() + 2, MAX_BUFFER));
     }
 }

@@ -5,9 +5,7 @@ import io.skep.plans.text.Range;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.syntax.Body;
 import io.skep.plans.text.syntax.Document;
-import java.util.Iterator;
 import java.util.List;
-import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -22,9 +20,7 @@ final class YamlReader {
         CodePoints offsets = new CodePoints(source.text());
         YamlTree tree = null;
         try {
-            Iterator<Event> events =
-                    YamlInput.events(source.name(), source.text()).iterator();
-            tree = new YamlTree(source, offsets, events, diagnostics);
+            tree = new YamlTree(source, offsets, diagnostics);
             body = Entries.body(tree.root(), whole, diagnostics);
         } catch (MarkedYamlEngineException problem) {
             diagnostics.error(
@@ -42,7 +38,7 @@ final class YamlReader {
                     "Invalid YAML",
                     "What follows here cannot be understood. Check the indentation and the quotes.",
                     source.range(at, at));
-        } catch (YamlTree.Refused reported) {
+        } catch (YamlComposer.YamlRejectedException reported) {
             return new Document(source, body);
         }
         return new Document(source, body);

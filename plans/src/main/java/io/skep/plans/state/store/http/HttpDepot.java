@@ -1,9 +1,9 @@
 package io.skep.plans.state.store.http;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.remote.Depot;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -27,16 +27,16 @@ public final class HttpDepot implements Depot {
 
     private final HttpSettings settings;
     private final Map<String, String> headers;
-    private final Web web;
+    private final HttpTransport transport;
     private final HttpLock lock;
     private final ReentrantLock turn = new ReentrantLock();
     private boolean tried;
 
-    HttpDepot(HttpSettings settings, Map<String, String> headers, Web web) {
+    HttpDepot(HttpSettings settings, Map<String, String> headers, HttpTransport transport) {
         this.settings = settings;
         this.headers = Map.copyOf(headers);
-        this.web = web;
-        this.lock = new HttpLock(settings, this.headers, web);
+        this.transport = transport;
+        this.lock = new HttpLock(settings, this.headers, transport);
     }
 
     /**
@@ -96,8 +96,8 @@ public final class HttpDepot implements Depot {
     @Override
     public void clear() throws IOException {
         change(_ -> new TreeMap<>());
-        HttpResponse<byte[]> answer = web.answer("DELETE", settings.address(), headers, new byte[0]);
-        if (answer.statusCode() != 501 && Web.passing(answer.statusCode())) {
+        HttpResponse<byte[]> answer = transport.send("DELETE", settings.address(), headers, new byte[0]);
+        if (answer.statusCode() != 501 && HttpTransport.isTransient(answer.statusCode())) {
             throw HttpLock.failure("DELETE", answer, place());
         }
     }
@@ -193,7 +193,7 @@ public final class HttpDepot implements Depot {
     }
 
     private Got got() throws IOException {
-        HttpResponse<byte[]> answer = web.answer("GET", settings.address(), headers, new byte[0]);
+        HttpResponse<byte[]> answer = transport.send("GET", settings.address(), headers, new byte[0]);
         boolean empty = answer.statusCode() == 404
                 || answer.statusCode() == 204
                 || (answer.statusCode() == 200 && answer.body().length == 0);
@@ -211,7 +211,7 @@ public final class HttpDepot implements Depot {
         sent.putAll(condition);
         sent.put("content-type", "application/json");
         URI address = id.map(each -> HttpLock.with(settings.address(), each)).orElse(settings.address());
-        HttpResponse<byte[]> answer = web.answer(settings.updateMethod(), address, sent, document.bytes());
+        HttpResponse<byte[]> answer = transport.send(settings.updateMethod(), address, sent, document.bytes());
         if (answer.statusCode() == 412) {
             return Write.OUTDATED;
         } else if (answer.statusCode() == 409 || (answer.statusCode() == 423 && lock.exists())) {

@@ -1,9 +1,9 @@
 package io.skep.plans.state.store.http;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.remote.Depot;
-import io.skep.plans.state.store.remote.Web;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -20,15 +20,15 @@ import java.util.UUID;
 final class HttpLock {
     private final HttpSettings settings;
     private final Map<String, String> headers;
-    private final Web web;
+    private final HttpTransport transport;
 
     /** The lock that this object requested and has not seen released. The server may still hold it. */
     private Optional<ServerLock> outstanding = Optional.empty();
 
-    HttpLock(HttpSettings settings, Map<String, String> headers, Web web) {
+    HttpLock(HttpSettings settings, Map<String, String> headers, HttpTransport transport) {
         this.settings = settings;
         this.headers = headers;
-        this.web = web;
+        this.transport = transport;
     }
 
     @FunctionalInterface
@@ -75,7 +75,7 @@ final class HttpLock {
 
     /** Releases a lock. A conflict means that another process holds the lock now, and so this one is released too. */
     void release(ServerLock lock) throws IOException {
-        HttpResponse<byte[]> answer = web.answer(settings.unlockMethod(), address(), json(), LockInfo.bytes(lock));
+        HttpResponse<byte[]> answer = transport.send(settings.unlockMethod(), address(), json(), LockInfo.bytes(lock));
         if (answer.statusCode() / 100 != 2 && !isConflict(answer)) {
             throw failure(settings.unlockMethod(), answer, address().toString());
         }
@@ -88,7 +88,7 @@ final class HttpLock {
                 () -> LockInfo.ofThisProcess(UUID.randomUUID().toString()));
         URI address = address();
         outstanding = Optional.of(own);
-        HttpResponse<byte[]> answer = web.answer(settings.lockMethod(), address, json(), LockInfo.bytes(own));
+        HttpResponse<byte[]> answer = transport.send(settings.lockMethod(), address, json(), LockInfo.bytes(own));
         if (answer.statusCode() == 200) {
             return Optional.empty();
         } else if (!isConflict(answer)) {
@@ -131,7 +131,7 @@ final class HttpLock {
 
     static IOException failure(String method, HttpResponse<byte[]> answer, String place) {
         String told = method + " gave " + answer.statusCode();
-        if (Web.passing(answer.statusCode()) || answer.statusCode() == 423) {
+        if (HttpTransport.isTransient(answer.statusCode()) || answer.statusCode() == 423) {
             return new IOException(told);
         }
         throw new UserError("The server of " + place + " refused: " + told

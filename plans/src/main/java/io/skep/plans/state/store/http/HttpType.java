@@ -1,8 +1,8 @@
 package io.skep.plans.state.store.http;
 
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.remote.Depot;
 import io.skep.plans.state.store.remote.StoreType;
-import io.skep.plans.state.store.remote.Web;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
@@ -35,7 +35,8 @@ public final class HttpType implements StoreType {
                 asked.word("lock_method", "LOCK"),
                 asked.word("unlock_method", "UNLOCK"),
                 asked.word("update_method", "POST"));
-        return new HttpDepot(settings, HttpSettings.headers(asked.environment()), new Web(PATIENCE));
+        return new HttpDepot(
+                settings, HttpSettings.headers(asked.environment()), JdkHttpTransport.forBackend(PATIENCE));
     }
 
     /** The lock of a document is often found below it, and then it is below the workspace's document. */

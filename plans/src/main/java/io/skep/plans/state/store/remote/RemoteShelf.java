@@ -1,14 +1,20 @@
 package io.skep.plans.state.store.remote;
 
 import io.skep.plans.apply.Pace;
+import io.skep.plans.failure.Locked;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.state.store.ServerLock;
 import io.skep.plans.state.store.Shelf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -24,12 +30,16 @@ public final class RemoteShelf implements Shelf {
     private static final int DIGITS = 9;
     private static final int LOOKS = 4;
 
+    /** About half a minute in total. */
+    private static final RetryPolicy RETRIES =
+            RetryPolicy.ofAttempts(6, Duration.ofSeconds(1)).exponential();
+
     private final Depot depot;
-    private final Persistence persistence;
+    private final Pace pace;
 
     public RemoteShelf(Depot depot, Pace pace) {
         this.depot = depot;
-        this.persistence = new Persistence(depot.place(), pace);
+        this.pace = pace;
     }
 
     @Override
@@ -40,20 +50,20 @@ public final class RemoteShelf implements Shelf {
     @Override
     public SortedSet<String> names() {
         SortedSet<String> names = new TreeSet<>();
-        persistence.done(() -> depot.names("")).forEach(name -> names.add(name.replaceFirst("/.*", "")));
+        withRetries(() -> depot.names("")).forEach(name -> names.add(name.replaceFirst("/.*", "")));
         return names;
     }
 
     @Override
     public boolean has(String name) {
-        return persistence.done(() -> depot.names(name)).stream()
+        return withRetries(() -> depot.names(name)).stream()
                 .anyMatch(each -> each.equals(name) || each.startsWith(name.endsWith("/") ? name : name + "/"));
     }
 
     /** What was put whole counts more than parts: it was put in their place. */
     @Override
     public Optional<byte[]> read(String name) {
-        return persistence.done(() -> {
+        return withRetries(() -> {
             Optional<byte[]> whole = depot.read(name);
             return whole.isPresent() ? whole : together(parts(name), name);
         });
@@ -102,7 +112,7 @@ public final class RemoteShelf implements Shelf {
 
     @Override
     public void put(String name, byte[] content) {
-        persistence.done(() -> {
+        withRetries(() -> {
             depot.put(name, content);
             return true;
         });
@@ -112,7 +122,7 @@ public final class RemoteShelf implements Shelf {
     public void rewrite(String name, byte[] content) {
         put(name, content);
         // Readers prefer the whole entry, but the parts still hold the old content.
-        persistence.done(() -> {
+        withRetries(() -> {
             depot.remove(depot.names(name + "/").reversed());
             return true;
         });
@@ -120,7 +130,7 @@ public final class RemoteShelf implements Shelf {
 
     @Override
     public void remove(String name) {
-        persistence.done(() -> {
+        withRetries(() -> {
             SortedSet<String> all = new TreeSet<>(depot.names(name + "/"));
             all.add(name);
             // The first part says that the name is taken: while others are there, it must be there too.
@@ -133,7 +143,7 @@ public final class RemoteShelf implements Shelf {
 
     @Override
     public void clear() {
-        persistence.done(() -> {
+        withRetries(() -> {
             depot.clear();
             return true;
         });
@@ -141,12 +151,12 @@ public final class RemoteShelf implements Shelf {
 
     @Override
     public Optional<ServerLock> serverLock() {
-        return persistence.done(depot::serverLock);
+        return withRetries(depot::serverLock);
     }
 
     @Override
     public void release(ServerLock lock) {
-        persistence.done(() -> {
+        withRetries(() -> {
             depot.release(lock);
             return true;
         });
@@ -160,7 +170,7 @@ public final class RemoteShelf implements Shelf {
 
     @Override
     public Optional<Gate> pass(String name) {
-        return persistence.done(() -> depot.pass(name));
+        return withRetries(() -> depot.pass(name));
     }
 
     private static String part(String name, int number) {
@@ -171,7 +181,7 @@ public final class RemoteShelf implements Shelf {
     /** Where an answer was lost and the name is taken, what is there tells whether it was we who added it. */
     private boolean added(String name, byte[] content) {
         boolean[] open = {false};
-        return persistence.done(() -> {
+        return withRetries(() -> {
             try {
                 boolean added = depot.add(name, content);
                 return added
@@ -215,5 +225,40 @@ public final class RemoteShelf implements Shelf {
         public synchronized void close() {
             ended = true;
         }
+    }
+
+    /** Sends a request until the backend answers. Throws {@link UncheckedIOException} if the last attempt fails too. */
+    <T> T withRetries(Uninterrupted.Work<T> request) {
+        try {
+            return Uninterrupted.done(() -> retry(request));
+        } catch (Depot.Busy busy) {
+            throw new Locked(reason(busy));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(
+                    "The state in " + place() + " cannot be reached: " + reason(failed) + ". Tried "
+                            + RETRIES.maxAttempts() + " times.",
+                    failed);
+        }
+    }
+
+    private <T> T retry(Uninterrupted.Work<T> request) throws IOException {
+        Backoff backoff = RETRIES.start(pace::now, pace::pause);
+        try {
+            while (true) {
+                try {
+                    return request.done();
+                } catch (IOException failed) {
+                    if (!backoff.awaitNext()) {
+                        throw failed;
+                    }
+                }
+            }
+        } catch (InterruptedException impossible) {
+            throw new IllegalStateException("no other code has a reference to this thread", impossible);
+        }
+    }
+
+    private static String reason(IOException failed) {
+        return Objects.requireNonNullElse(failed.getMessage(), failed.getClass().getSimpleName());
     }
 }

@@ -2,8 +2,8 @@ package io.skep.plans.state.store.s3;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import io.skep.plans.state.store.remote.Depot;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -32,14 +32,14 @@ public final class S3Depot implements Depot {
 
     private final S3Settings settings;
     private final Signature signature;
-    private final Web web;
+    private final HttpTransport transport;
     private final Pace pace;
     private boolean tried;
 
-    S3Depot(S3Settings settings, Credentials credentials, Web web, Pace pace) {
+    S3Depot(S3Settings settings, Credentials credentials, HttpTransport transport, Pace pace) {
         this.settings = settings;
         this.signature = new Signature(credentials, settings.region());
-        this.web = web;
+        this.transport = transport;
         this.pace = pace;
     }
 
@@ -176,7 +176,7 @@ public final class S3Depot implements Depot {
         sent.putAll(signature.headers(method, path, query, signed, body, pace.now()));
         String text = address.getScheme() + "://" + address.getRawAuthority() + path
                 + (query.isEmpty() ? "" : "?" + Signature.query(query));
-        return web.answer(method, URI.create(text), sent, body);
+        return transport.send(method, URI.create(text), sent, body);
     }
 
     private void refuseMissingBucket(HttpResponse<byte[]> answer) {
@@ -189,7 +189,7 @@ public final class S3Depot implements Depot {
     private IOException failure(String method, HttpResponse<byte[]> answer) {
         String code = Listing.code(answer.body());
         String told = method + " gave " + answer.statusCode() + (code.isEmpty() ? "" : " " + code);
-        if (Web.passing(answer.statusCode())) {
+        if (HttpTransport.isTransient(answer.statusCode())) {
             return new IOException(told);
         }
         refuseMissingBucket(answer);

@@ -1,9 +1,9 @@
 package io.skep.plans.state.store.s3;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.remote.Depot;
 import io.skep.plans.state.store.remote.StoreType;
-import io.skep.plans.state.store.remote.Web;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +37,9 @@ public final class S3Type implements StoreType {
         S3Settings settings = new S3Settings(
                 asked.word("bucket"), asked.key().replaceAll("^/+|/+$", ""), region, asked.address("endpoint"));
         return new S3Depot(
-                settings, Credentials.find(asked.environment(), asked.home()), new Web(PATIENCE), asked.pace());
+                settings,
+                Credentials.find(asked.environment(), asked.home()),
+                JdkHttpTransport.forBackend(PATIENCE),
+                asked.pace());
     }
 }

@@ -3,11 +3,13 @@ package io.skep.plans.text.eval.function;
 import static io.skep.plans.text.eval.function.Kind.TEXT;
 import static io.skep.plans.text.eval.function.Kind.WHOLE;
 
+import io.skep.plans.text.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Calculations with network prefixes, IPv4 and IPv6 (RFC 4632, RFC 5952). */
 final class NetworkFunctions {
@@ -25,67 +27,75 @@ final class NetworkFunctions {
                     .takes(WHOLE, "netnum")
                     .gives(with -> new Text(
                             subnet(prefix(with), with.whole(1), with.number(2).toBigIntegerExact())
-                                    .toString())),
+                                    .toCompressedString())),
             Function.named("cidrsubnets")
                     .takes(TEXT, "prefix")
                     .rest(WHOLE, "newbits")
                     .gives(NetworkFunctions::subnets));
 
+    /** Terraform rejects leading zeros in IPv4 addresses, because other programs read them as octal. */
+    private static final Pattern LEADING_ZERO = Pattern.compile("(?:^|\\.)0\\d");
+
     private NetworkFunctions() {}
 
-    private static Prefix prefix(Arguments with) {
-        return Prefix.parse(with.text(0))
+    private static Cidr prefix(Arguments with) {
+        String text = with.text(0);
+        return Cidr.parse(text)
+                .filter(block -> block.isIpv6()
+                        || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
                 .orElseThrow(() -> Arguments.wrong(0, "This is not a network prefix such as \"10.0.0.0/16\"."));
     }
 
-    private static String host(Arguments with, Prefix prefix, BigInteger number) {
-        BigInteger size = BigInteger.ONE.shiftLeft(prefix.freeBits());
+    private static String host(Arguments with, Cidr prefix, BigInteger number) {
+        BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
             throw Arguments.wrong(1, "The prefix " + with.text(0) + " has no host " + number + ".");
         }
-        return Prefix.text(prefix.network().add(offset), prefix.bits());
+        return prefix.address(offset);
     }
 
     private static Value mask(Arguments with) {
-        Prefix prefix = prefix(with);
-        if (prefix.bits() != Prefix.IPV4_BITS) {
+        Cidr prefix = prefix(with);
+        if (prefix.isIpv6()) {
             throw Arguments.wrong(0, "Only IPv4 has network masks.");
         }
         BigInteger ones = BigInteger.ONE.shiftLeft(prefix.bits()).subtract(BigInteger.ONE);
-        BigInteger mask = ones.shiftRight(prefix.freeBits()).shiftLeft(prefix.freeBits());
-        return new Text(Prefix.text(mask, prefix.bits()));
+        return new Text(new Cidr(ones, prefix.bits(), prefix.prefixLength()).address(BigInteger.ZERO));
     }
 
-    private static Prefix subnet(Prefix prefix, int moreBits, BigInteger number) {
-        int free = prefix.freeBits() - moreBits;
+    private static Cidr subnet(Cidr prefix, int moreBits, BigInteger number) {
+        int free = prefix.hostBits() - moreBits;
         if (moreBits < 0 || free < 0) {
-            throw Arguments.wrong(1, "The prefix " + prefix + " cannot be made longer by " + moreBits + " bits.");
+            throw Arguments.wrong(
+                    1,
+                    "The prefix " + prefix.toCompressedString() + " cannot be made longer by " + moreBits + " bits.");
         }
         if (number.signum() < 0 || number.bitLength() > moreBits) {
             throw Arguments.wrong(2, "With " + moreBits + " more bits there is no network " + number + ".");
         }
         BigInteger network = prefix.network().add(number.shiftLeft(free));
-        return new Prefix(network, prefix.bits(), prefix.length() + moreBits);
+        return new Cidr(network, prefix.bits(), prefix.prefixLength() + moreBits);
     }
 
     private static Value subnets(Arguments with) {
-        Prefix prefix = prefix(with);
-        BigInteger end = prefix.network().add(BigInteger.ONE.shiftLeft(prefix.freeBits()));
+        Cidr prefix = prefix(with);
+        BigInteger end = prefix.end();
         BigInteger next = prefix.network();
         List<Value> subnets = new ArrayList<>();
         for (int index = 1; index < with.count(); index++) {
-            int free = prefix.freeBits() - with.whole(index);
+            int free = prefix.hostBits() - with.whole(index);
             if (free < 0 || with.whole(index) < 1) {
-                throw Arguments.wrong(index, "The prefix " + prefix + " cannot be made longer by that.");
+                throw Arguments.wrong(
+                        index, "The prefix " + prefix.toCompressedString() + " cannot be made longer by that.");
             }
             BigInteger size = BigInteger.ONE.shiftLeft(free);
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw Arguments.wrong(index, "There is no room left in " + prefix + ".");
+                throw Arguments.wrong(index, "There is no room left in " + prefix.toCompressedString() + ".");
             }
-            subnets.add(new Text(new Prefix(network, prefix.bits(), prefix.bits() - free).toString()));
+            subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - free).toCompressedString()));
             next = network.add(size);
         }
         return new Value.Items(subnets);

@@ -16,9 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
@@ -26,48 +23,24 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 /** Reads one YAML 1.2 document (core schema, as topologies are read) into values. */
 final class YamlReading {
 
-    private static final int MOST_ALIASES = 1000;
-    private static final int DEEPEST = 200;
-
     private int parts;
 
     private YamlReading() {}
 
     static Value value(String yaml) {
         Limits.text(yaml.length());
-        LoadSettings settings = LoadSettings.builder()
-                .setSchema(new CoreSchema())
-                .setMaxAliasesForCollections(MOST_ALIASES)
-                .setAllowDuplicateKeys(false)
-                .setAllowRecursiveKeys(false)
-                .setCodePointLimit(Limits.LONGEST_TEXT)
-                .build();
         try {
             if (yaml.isBlank()) {
                 throw Arguments.wrong(0, "This is not YAML: it is empty.");
             }
-            checkDepth(YamlInput.events("", yaml));
-            return new YamlReading().value(new Load(settings).loadFromString(YamlInput.withoutSeparatingTabs(yaml)));
+            return new YamlReading().value(YamlInput.load(yaml, new CoreSchema()));
+        } catch (YamlInput.NestingTooDeepException tooDeep) {
+            throw Arguments.wrong(0, "This YAML is " + tooDeep.getMessage() + ".");
         } catch (MarkedYamlEngineException wrong) {
-            int line = wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            int line = YamlInput.line(wrong.getProblemMark());
             throw Arguments.wrong(0, "This is not YAML: in line " + line + " " + wrong.getProblem() + ".");
         } catch (YamlEngineException | NumberFormatException wrong) {
             throw Arguments.wrong(0, "This cannot be read as YAML 1.2.");
-        }
-    }
-
-    /** The reader recurses, so the depth is looked at before. */
-    private static void checkDepth(Iterable<Event> events) {
-        int depth = 0;
-        for (Event event : events) {
-            switch (event.getEventId()) {
-                case MappingStart, SequenceStart -> depth++;
-                case MappingEnd, SequenceEnd -> depth--;
-                case StreamStart, StreamEnd, DocumentStart, DocumentEnd, Alias, Scalar, Comment -> {}
-            }
-            if (depth > DEEPEST) {
-                throw Arguments.wrong(0, "This YAML is nested more than " + DEEPEST + " levels deep.");
-            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.Journal;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.State;
@@ -12,7 +13,6 @@ import io.skep.plans.state.store.Shelf;
 import io.skep.plans.state.store.StateStoreContract;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class HttpStateTest extends StateStoreContract {
         return new HttpDepot(
                 server.settings(),
                 HttpSettings.headers(Map.of("SKEP_HTTP_TOKEN", token)),
-                new Web(Duration.ofSeconds(20)));
+                JdkHttpTransport.forBackend(Duration.ofSeconds(20)));
     }
 
     @Override

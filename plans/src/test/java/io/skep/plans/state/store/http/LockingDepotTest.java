@@ -1,7 +1,7 @@
 package io.skep.plans.state.store.http;
 
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.remote.DepotContract;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -24,6 +24,8 @@ class LockingDepotTest extends DepotContract {
     @Override
     protected HttpDepot depot() {
         return new HttpDepot(
-                server.settings(), Map.of("authorization", "Bearer token"), new Web(Duration.ofSeconds(20)));
+                server.settings(),
+                Map.of("authorization", "Bearer token"),
+                JdkHttpTransport.forBackend(Duration.ofSeconds(20)));
     }
 }

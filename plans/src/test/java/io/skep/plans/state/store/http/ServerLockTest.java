@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.Locked;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.resource.Types;
 import io.skep.plans.state.Lock;
 import io.skep.plans.state.form.StateTexts;
@@ -14,7 +15,6 @@ import io.skep.plans.state.store.Shelf;
 import io.skep.plans.state.store.ThisProcess;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,7 +31,9 @@ class ServerLockTest {
     private static Shelf shelf(StateServer server) {
         return new RemoteShelf(
                 new HttpDepot(
-                        server.settings(), Map.of("authorization", "Bearer token"), new Web(Duration.ofSeconds(20))),
+                        server.settings(),
+                        Map.of("authorization", "Bearer token"),
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20))),
                 new EagerPace());
     }
 

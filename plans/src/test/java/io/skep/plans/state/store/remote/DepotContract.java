@@ -43,8 +43,8 @@ public abstract class DepotContract {
                 for (int who = 0; who < 6; who++) {
                     Depot depot = depot();
                     byte[] content = bytes("by " + who);
-                    Callable<Boolean> adding = () -> new Persistence("", new EagerPace())
-                            .done(() -> depot.add(name, content)
+                    Callable<Boolean> adding = () -> new RemoteShelf(depot, new EagerPace())
+                            .withRetries(() -> depot.add(name, content)
                                     || depot.read(name)
                                             .filter(there -> Arrays.equals(there, content))
                                             .isPresent());

@@ -1,10 +1,10 @@
 package io.skep.plans.state.store.s3;
 
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.Shelf;
 import io.skep.plans.state.store.ShelfContract;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +27,11 @@ class BucketShelfTest extends ShelfContract {
     protected Shelf shelf() {
         EagerPace pace = new EagerPace();
         return new RemoteShelf(
-                new S3Depot(bucket.settings(), StrictBucket.CREDENTIALS, new Web(Duration.ofSeconds(20)), pace), pace);
+                new S3Depot(
+                        bucket.settings(),
+                        StrictBucket.CREDENTIALS,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        pace),
+                pace);
     }
 }

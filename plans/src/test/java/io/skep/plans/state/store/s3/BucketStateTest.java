@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.Locked;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.Journal;
 import io.skep.plans.state.JournalEntry;
 import io.skep.plans.state.Lock;
@@ -13,7 +14,6 @@ import io.skep.plans.state.store.Shelf;
 import io.skep.plans.state.store.StateStoreContract;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -41,7 +41,11 @@ class BucketStateTest extends StateStoreContract {
     protected Shelf shelf() {
         EagerPace eager = new EagerPace();
         return new RemoteShelf(
-                new S3Depot(bucket.settings(), StrictBucket.CREDENTIALS, new Web(Duration.ofSeconds(20)), eager),
+                new S3Depot(
+                        bucket.settings(),
+                        StrictBucket.CREDENTIALS,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        eager),
                 eager);
     }
 

@@ -1,10 +1,10 @@
 package io.skep.plans.state.store.s3;
 
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.Shelf;
 import io.skep.plans.state.store.StateStoreContract;
 import io.skep.plans.state.store.remote.EagerPace;
 import io.skep.plans.state.store.remote.RemoteShelf;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,7 +42,10 @@ class MotoStateTest extends StateStoreContract {
         Credentials credentials = new Credentials("id", "secret", Optional.empty());
         return new RemoteShelf(
                 new S3Depot(
-                        server.settings(bucket, server.port()), credentials, new Web(Duration.ofSeconds(20)), eager),
+                        server.settings(bucket, server.port()),
+                        credentials,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        eager),
                 eager);
     }
 }

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.remote.CuttingProxy;
 import io.skep.plans.state.store.remote.DepotContract;
 import io.skep.plans.state.store.remote.EagerPace;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class MotoTest extends DepotContract {
     private static final Credentials CREDENTIALS = new Credentials("id", "secret", Optional.empty());
-    private static final Web WEB = new Web(Duration.ofSeconds(20));
+    private static final HttpTransport WEB = JdkHttpTransport.forBackend(Duration.ofSeconds(20));
 
     private static MotoServer server;
     private static int buckets;
@@ -51,7 +52,7 @@ class MotoTest extends DepotContract {
                         + "</CreateBucketConfiguration>")
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8);
         String authorization = "AWS4-HMAC-SHA256 Credential=id/20260101/eu-west-1/s3/aws4_request";
-        assertThat(WEB.answer("PUT", address, Map.of("authorization", authorization), region)
+        assertThat(WEB.send("PUT", address, Map.of("authorization", authorization), region)
                         .statusCode())
                 .isEqualTo(200);
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.state.store.remote.Depot;
 import io.skep.plans.state.store.remote.DepotContract;
 import io.skep.plans.state.store.remote.EagerPace;
-import io.skep.plans.state.store.remote.Web;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class StrictBucketTest extends DepotContract {
     }
 
     private Depot depot(S3Settings settings, Credentials credentials) {
-        return new S3Depot(settings, credentials, new Web(Duration.ofSeconds(20)), new EagerPace());
+        return new S3Depot(settings, credentials, JdkHttpTransport.forBackend(Duration.ofSeconds(20)), new EagerPace());
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.skep.drivers;
+package io.skep.plans.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Private clouds have certificates that no public authority signed. */
-class WebTest {
+class JdkHttpTransportTest {
 
     private static final char[] WORD = "changeit".toCharArray();
 
@@ -75,9 +75,11 @@ class WebTest {
             HttpRequest request = HttpRequest.newBuilder(URI.create(
                             "https://127.0.0.1:" + server.getAddress().getPort()))
                     .build();
-            Web knowing = new Web(Optional.of(folder.resolve("ca.pem").toString()));
+            HttpTransport knowing = JdkHttpTransport.forCloud(
+                    Optional.of(folder.resolve("ca.pem").toString()));
             assertThat(knowing.send(request).statusCode()).isEqualTo(204);
-            assertThatThrownBy(() -> new Web(Optional.empty()).send(request)).isInstanceOf(SSLHandshakeException.class);
+            assertThatThrownBy(() -> JdkHttpTransport.forCloud(Optional.empty()).send(request))
+                    .isInstanceOf(SSLHandshakeException.class);
         } finally {
             server.stop(0);
         }
@@ -87,7 +89,8 @@ class WebTest {
     void a_file_of_authorities_that_is_not_there_is_told() {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create("https://127.0.0.1:1")).build();
-        assertThatThrownBy(() -> new Web(Optional.of("/nowhere/ca.pem")).send(request))
+        assertThatThrownBy(() -> JdkHttpTransport.forCloud(Optional.of("/nowhere/ca.pem"))
+                        .send(request))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("certificates of /nowhere/ca.pem");
     }

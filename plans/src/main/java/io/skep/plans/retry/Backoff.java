@@ -1,0 +1,47 @@
+package io.skep.plans.retry;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** One series of attempts under a {@link RetryPolicy}. Not thread-safe. */
+public final class Backoff {
+
+    private final RetryPolicy policy;
+    private final InstantSource clock;
+    private final RetryPolicy.Sleeper sleeper;
+    private final Optional<Instant> deadline;
+    private Duration delay;
+    private int attempt = 1;
+
+    Backoff(RetryPolicy policy, InstantSource clock, RetryPolicy.Sleeper sleeper) {
+        this.policy = policy;
+        this.clock = clock;
+        this.sleeper = sleeper;
+        this.deadline = policy.timeout().map(timeout -> clock.instant().plus(timeout));
+        this.delay = policy.delay();
+    }
+
+    /** Returns the number of the current attempt, starting at 1. */
+    public int attempt() {
+        return attempt;
+    }
+
+    /** Returns whether the current attempt is the last. */
+    public boolean exhausted() {
+        return attempt >= policy.maxAttempts()
+                || (deadline.isPresent() && clock.instant().isAfter(deadline.get()));
+    }
+
+    /** Waits until the next attempt is due and returns true, or returns false at once if no attempt is left. */
+    public boolean awaitNext() throws InterruptedException {
+        if (exhausted()) {
+            return false;
+        }
+        sleeper.sleep(delay);
+        delay = delay.multipliedBy(policy.multiplier());
+        attempt++;
+        return true;
+    }
+}

@@ -1,0 +1,175 @@
+package io.skep.plans.text.data;
+
+import io.skep.plans.text.Diagnostics;
+import io.skep.plans.text.Range;
+import io.skep.plans.text.SourceFile;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+
+/**
+ * Builds a tree with source positions from a YAML file. This class resolves aliases and limits depth and size. A subclass defines a
+ * dialect: its nodes, scalars, tags and merge keys.
+ *
+ * @param <T> the type of a node
+ */
+public abstract class YamlComposer<T> {
+
+    /** Stops reading a file. The error is already in the diagnostics. */
+    public static final class YamlRejectedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private YamlRejectedException() {
+            super("reported", null, false, false);
+        }
+    }
+
+    /** Receives the entries of a mapping. */
+    protected interface EntryConsumer<T> {
+        void accept(ScalarEvent keyEvent, T key, T value);
+    }
+
+    private record Anchored<T>(T node, int size) {}
+
+    private final Iterator<Event> events;
+    private final Diagnostics diagnostics;
+    private final String format;
+    private final int maxDepth;
+    private final Map<Anchor, Anchored<T>> anchors = new HashMap<>();
+    private Range documentStart;
+    private int depth;
+    private int size;
+    private int aliased;
+
+    /** Creates a composer whose messages call the file by its {@code format}, such as "Compose". */
+    protected YamlComposer(SourceFile source, Diagnostics diagnostics, String format, int maxDepth) {
+        this.events = YamlInput.events(source.name(), source.text()).iterator();
+        this.diagnostics = diagnostics;
+        this.format = format;
+        this.maxDepth = maxDepth;
+        this.documentStart = source.range(0, 0);
+    }
+
+    protected abstract Range range(Event event);
+
+    protected abstract T scalar(ScalarEvent scalar, Range range);
+
+    protected abstract T key(ScalarEvent key, Range range);
+
+    /** Builds a mapping; must call {@link #readEntries} once. */
+    protected abstract T mapping(CollectionStartEvent start, Range range);
+
+    /** Builds a sequence; must call {@link #readItems} once. */
+    protected abstract T sequence(CollectionStartEvent start, Range range);
+
+    /** Rejects the alias at {@code range} if the values that aliases have added, or all values so far, are too many. */
+    protected abstract void checkAliasLimit(int aliasedValues, int allValues, Range range);
+
+    /** Returns the first event of the next document's root node, or empty at the end of the file. */
+    protected final Optional<Event> nextDocument() {
+        while (events.hasNext()) {
+            Event event = events.next();
+            switch (event.getEventId()) {
+                case StreamStart, StreamEnd, DocumentEnd, Comment -> {}
+                case DocumentStart -> documentStart = range(event);
+                default -> {
+                    return Optional.of(event);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the position of the current document's {@code ---}. */
+    protected final Range documentStart() {
+        return documentStart;
+    }
+
+    /** Reads the node that starts with an event. */
+    protected final T readNode(Event event) {
+        int before = size++;
+        Range range = range(event);
+        if (size > DataLimits.VALUES) {
+            throw reject("Too many values", "A " + format + " file may hold at most 250,000 values.", range);
+        }
+        return switch (event) {
+            case AliasEvent alias -> resolve(alias, range);
+            case ScalarEvent scalar -> anchor(scalar, scalar(scalar, range), 1);
+            case CollectionStartEvent start -> {
+                T collection = collection(start, range);
+                yield anchor(start, collection, size - before);
+            }
+            default -> throw new IllegalStateException("no value begins with " + event.getEventId());
+        };
+    }
+
+    /** Reads the items of the current sequence and returns its end event. */
+    protected final Event readItems(Consumer<T> items) {
+        Event event = events.next();
+        for (; event.getEventId() != Event.ID.SequenceEnd; event = events.next()) {
+            items.accept(readNode(event));
+        }
+        return event;
+    }
+
+    /** Reads the entries of the current mapping and returns its end event. */
+    protected final Event readEntries(EntryConsumer<T> entries) {
+        Event event = events.next();
+        for (; event.getEventId() != Event.ID.MappingEnd; event = events.next()) {
+            if (!(event instanceof ScalarEvent scalar)) {
+                throw reject("Invalid key", "A key is plain text, not a mapping, list or alias.", range(event));
+            }
+            T key = anchor(scalar, key(scalar, range(scalar)), 1);
+            entries.accept(scalar, key, readNode(events.next()));
+        }
+        return event;
+    }
+
+    protected static boolean isMergeKey(ScalarEvent key) {
+        return key.isPlain() && key.getValue().equals("<<");
+    }
+
+    /** Reports an error and returns the exception that stops the reading. */
+    protected final YamlRejectedException reject(String summary, String detail, Range range) {
+        diagnostics.error(summary, detail, range);
+        return new YamlRejectedException();
+    }
+
+    private T collection(CollectionStartEvent start, Range range) {
+        depth++;
+        if (depth > maxDepth) {
+            throw reject("Nested too deeply", "Values may be nested up to " + maxDepth + " levels deep.", range);
+        }
+        T collection = start instanceof MappingStartEvent ? mapping(start, range) : sequence(start, range);
+        depth--;
+        return collection;
+    }
+
+    private T anchor(NodeEvent event, T node, int values) {
+        event.getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored<>(node, values)));
+        return node;
+    }
+
+    private T resolve(AliasEvent alias, Range range) {
+        Anchored<T> target = anchors.get(alias.getAlias());
+        if (target == null) {
+            throw reject(
+                    "Unknown alias",
+                    "There is no complete value with the anchor \"&" + alias.getAlias() + "\" above this.",
+                    range);
+        }
+        aliased += target.size();
+        size += target.size();
+        checkAliasLimit(aliased, size, range);
+        return target.node();
+    }
+}

@@ -1,0 +1,5 @@
+/** IP address ranges. They are part of the HCL library because its {@code cidr*} functions need them. */
+@NullMarked
+package io.skep.plans.text.net;
+
+import org.jspecify.annotations.NullMarked;
