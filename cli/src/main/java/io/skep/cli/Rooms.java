@@ -1,5 +1,6 @@
 package io.skep.cli;
 
+import io.skep.provision.engine.CheckContainerStart;
 import io.skep.cli.command.Connections;
 import io.skep.cli.simulated.RoutedHosts;
 import io.skep.cli.simulated.SimulatedWorld;
@@ -53,7 +54,7 @@ public record Rooms(
         List<ResourceType> types = new ArrayList<>();
         types.add(new HostType());
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources());
+        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
         blocks.addAll(ProvisionTypes.blocks());

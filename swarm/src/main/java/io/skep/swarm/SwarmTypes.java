@@ -1,5 +1,7 @@
 package io.skep.swarm;
 
+import java.util.function.Function;
+import io.skep.plans.apply.Step;
 import io.skep.plans.plan.OrderRule;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Resource;
@@ -55,11 +57,15 @@ public final class SwarmTypes {
 
     private SwarmTypes() {}
 
-    /** The kinds {@code swarm node legacy_swarm config_network network secret config volume service}. */
-    public static List<ResourceType> resources() {
+    /**
+     * The kinds {@code swarm node legacy_swarm config_network network secret config volume service}.
+     *
+     * @param engineChecks the steps that prove that a node's engine works after a reboot
+     */
+    public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks) {
         return List.of(
                 new SwarmType(Disasters.acts()),
-                new NodeType(),
+                new NodeType(engineChecks),
                 new LegacyType(),
                 new ConfigNetworkType(),
                 new NetworkType(),

@@ -31,7 +31,7 @@ public final class Fleet {
     public final FakeWorld world = new FakeWorld(OURS);
     public final SortedMap<String, FakeEngine> engines = new TreeMap<>();
     public final ResourceType swarm = new SwarmType();
-    public final ResourceType node = new NodeType();
+    public final ResourceType node = new NodeType(_ -> List.of());
 
     public Fleet(String... names) {
         int last = 10;

@@ -28,20 +28,20 @@ class SwarmTypesTest {
 
     @Test
     void every_step_of_every_kind_has_a_name_of_its_own_under_which_a_plan_stores_it() {
-        List<String> names = SwarmTypes.resources().stream()
+        List<String> names = SwarmTypes.resources(_ -> List.of()).stream()
                 .flatMap(type -> type.acts().entrySet().stream())
                 .distinct() // secrets and configs share theirs
                 .map(Map.Entry::getKey)
                 .toList();
         assertThat(names).doesNotHaveDuplicates().hasSize(52);
-        for (ResourceType type : SwarmTypes.resources()) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             type.acts().forEach((name, act) -> assertThat(act.getSimpleName()).isEqualTo(name));
         }
     }
 
     @Test
     void steps_hold_only_what_a_plan_can_store() {
-        for (ResourceType type : SwarmTypes.resources()) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             for (Class<? extends Step> act : type.acts().values()) {
                 for (var component : act.getRecordComponents()) {
                     assertThat(component.getType()).isIn(Address.class, Entries.class, String.class);
@@ -52,7 +52,7 @@ class SwarmTypesTest {
 
     @Test
     void every_attribute_says_what_it_means() {
-        for (ResourceType type : SwarmTypes.resources()) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             assertThat(type.schema().attributes())
                     .extracting(Attribute::meaning)
                     .allMatch(text -> text.endsWith("."));
@@ -61,7 +61,7 @@ class SwarmTypesTest {
 
     @Test
     void the_attributes_of_a_service_and_their_values_when_left_out() {
-        ResourceType service = SwarmTypes.resources().getLast();
+        ResourceType service = SwarmTypes.resources(_ -> List.of()).getLast();
         assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.otherwise()))
                 .contains(
                         "image=Nothing[]",

@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import io.skep.plans.text.UserFiles;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.OutputText;
@@ -56,25 +57,24 @@ public final class ConsoleCommand implements Callable<Integer> {
                 .expressions(skep.directory(), variables.given(skep.directory()));
         problems.forEach(each -> around.err().println(text.render(each)));
         boolean failed = problems.hasErrors();
-        BufferedReader lines = new BufferedReader(new InputStreamReader(around.in(), StandardCharsets.UTF_8));
         Optional<State> state = skep.state();
-        while (true) {
-            if (terminal.reads()) {
-                around.out().print("> ");
-                around.out().flush();
-            }
-            String line = lines.readLine();
-            if (line == null || line.strip().equals("exit")) {
-                break;
-            }
+prompt(terminal);
+BufferedReader lines = UserFiles.reader(around.in());
+for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
             if (!line.isBlank()) {
-                failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text);
-            }
-        }
+                failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text); }
+prompt(terminal); }
         return (failed && !terminal.reads() ? ExitCode.FAILED : ExitCode.SUCCESS).number();
     }
 
-    private boolean answered(Expressions.Answer answer, Optional<State> state, DiagnosticText text) {
+    private void prompt(Terminal terminal) {
+if (terminal.reads()) {
+skep.around().out().print("> ");
+skep.around().out().flush();
+}
+}
+
+private boolean answered(Expressions.Answer answer, Optional<State> state, DiagnosticText text) {
         PrintWriter err = skep.around().err();
         for (Diagnostic problem : answer.problems()) {
             err.println(text.render(problem));

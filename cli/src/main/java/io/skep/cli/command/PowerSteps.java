@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import io.skep.provision.engine.CheckContainerStart;
 import io.skep.drivers.PowerHost;
 import io.skep.drivers.Powered.Power;
 import io.skep.drivers.ReachHost;
@@ -98,7 +99,8 @@ record PowerSteps(State state, Window window, Topology topology) {
             PowerHost on = power(host, Power.ON);
             steps.addAll(List.of(power(host, Power.OFF), on, new ReachHost(host, on.name())));
             if (member(host)) {
-                steps.addAll(Absence.after(node, mayHaveTasks(node)));
+                steps.add(new CheckContainerStart(node));
+steps.addAll(Absence.after(node, mayHaveTasks(node)));
             }
         }
         return new Intended(steps, Optional.empty(), warnings);

@@ -1,5 +1,6 @@
 package io.skep.cli.command;
 
+import io.skep.swarm.cluster.HostNamed;
 import io.skep.cli.ExitCode;
 import io.skep.plans.apply.Step;
 import io.skep.plans.plan.Survey;
@@ -64,7 +65,8 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         try {
             Survey survey = operating.survey(state.get());
             backup.facts().requireSameSwarm(survey.window());
-            Destination destination = Destination.of(
+            HostNamed.among(survey.window().outputs("host").keySet(), String.valueOf(host)).ifPresent(found -> SwarmBackupCommand.refuseSimulated(state.get(), found));
+Destination destination = Destination.of(
                     survey.window(), String.valueOf(host), backup.facts().sha256());
             operating.say(told(backup.facts(), destination.host()));
             if (!asked(operating, state.get(), typed)) {

@@ -1,5 +1,8 @@
 package io.skep.cli.simulated;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import io.skep.cli.simulated.promises.HonestHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.Trial.Ending;
@@ -178,8 +181,22 @@ class BrokenPromisesTest {
         assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
     }
 
-    @Test
-    void a_run_of_a_whole_day() throws InterruptedException {
+    /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */
+@ParameterizedTest
+@ValueSource(strings = {"vanish", "crash", "flush"})
+void a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
+try (Trial healthy = new Trial("healthy-twin")) {
+healthy.perform(APPLY);
+assertThat(HonestHealth.unreported(trial.world(), healthy)).isEmpty();
+
+Ending disturbed = trial.perform(new Operation(fault, "delta", 0, ""));
+
+assertThat(HonestHealth.unreported(trial.world(), healthy)).get().asString().startsWith("delta is broken; doctor names []");
+assertThat(new HonestHealth().broken(trial, disturbed)).isEmpty();
+}
+}
+
+@Test void a_run_of_a_whole_day() throws InterruptedException {
         assertThat(broken(ended(well.before(), well.plan(), List.of(), Duration.ofDays(1))))
                 .containsExactly("EndsInTime");
     }

@@ -235,7 +235,7 @@ public abstract class FieldScenarios {
     }
 
     private static Schema schema(String kind) {
-        return SwarmTypes.resources().stream()
+        return SwarmTypes.resources(_ -> List.of()).stream()
                 .filter(each -> each.kind().equals(kind))
                 .findFirst()
                 .orElseThrow()

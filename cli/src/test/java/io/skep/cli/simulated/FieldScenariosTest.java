@@ -92,7 +92,7 @@ class FieldScenariosTest extends FieldScenarios {
 
     @Test
     void every_kind_in_a_swarm_has_its_scenarios() {
-        assertThat(SwarmTypes.resources().stream().map(ResourceType::kind))
+        assertThat(SwarmTypes.resources(_ -> List.of()).stream().map(ResourceType::kind))
                 .containsExactlyInAnyOrder(
                         "swarm",
                         "node",
@@ -108,11 +108,11 @@ class FieldScenariosTest extends FieldScenarios {
     @Test
     void every_field_has_its_scenario_and_every_scenario_its_field() {
         TreeSet<String> fields = new TreeSet<>();
-        for (ResourceType type : SwarmTypes.resources()) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             collectKeys(fields, type.kind() + ".", written(type));
         }
         TreeSet<String> tried = new TreeSet<>();
-        for (ResourceType type : SwarmTypes.resources()) {
+        for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             samples(type.kind(), written(type)).forEach(sample -> {
                 assertThat(sample.body("set", Map.of()))
                         .as(sample.key())

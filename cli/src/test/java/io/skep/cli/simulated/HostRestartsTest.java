@@ -1,5 +1,6 @@
 package io.skep.cli.simulated;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hosts that a changed setting starts again go through their swarm one after the other, as engines do. */
 class HostRestartsTest {
 
-    private static final String TOPOLOGY = """
+    private static final String DAEMON = "/etc/docker/daemon.json";
+private static final String TOPOLOGY = """
             skep { name = "shop" }
             host "manager" {
               for_each = toset(["alpha", "bravo", "charlie"])
@@ -89,7 +91,8 @@ class HostRestartsTest {
     private Path folder;
 
     private final List<String> started = new ArrayList<>();
-    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private boolean rebootsHosts;
+private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
@@ -129,7 +132,29 @@ class HostRestartsTest {
     }
 
     @Test
-    void managers_that_nobody_would_wait_for_are_refused_with_what_to_type_instead() {
+void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
+// An engine reads this file when it starts, and then fails to start any container.
+world.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
+rebootsHosts = true;
+
+for (int attempt = 0; attempt < 2; attempt++) {
+Left failed = skep.type("apply", "-auto-approve", "-parallelism=1");
+
+assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
+assertThat(failed.out() + failed.err()).contains("delta: Docker Engine starts no container");
+assertThat(started).containsExactly("delta while [delta] are drained");
+assertThat(drained()).containsExactly("delta");
+}
+
+world.write("delta", DAEMON, "{}");
+world.reboot("delta", Duration.ZERO);
+
+assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
+assertThat(started).hasSize(5);
+assertThat(drained()).isEmpty();
+}
+
+@Test void managers_that_nobody_would_wait_for_are_refused_with_what_to_type_instead() {
         for (String word : List.of("-target=host.manager", "-refresh=false")) {
             Left refused = skep.type("apply", "-auto-approve", word);
 
@@ -164,6 +189,10 @@ class HostRestartsTest {
         }
 
         @Override
-        public void after(String place, String act) {}
+        public void after(String place, String act) {
+if (rebootsHosts && act.equals("create")) {
+world.reboot(place, Duration.ofSeconds(20));
+}
+}
     }
 }

@@ -141,7 +141,8 @@ class PowerTest {
                         "Drain alpha: done",
                         "Stop host alpha (simulated): done",
                         "Start host alpha (simulated): done",
-                        "Wait until alpha is back in the swarm: done",
+                        "Check that alpha starts containers: done",
+"Wait until alpha is back in the swarm: done",
                         "Have alpha take tasks: done",
                         "Drain bravo: done");
         assertThat(typed(0, "plan")).contains("No changes.");

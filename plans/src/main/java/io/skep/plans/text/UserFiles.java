@@ -1,5 +1,9 @@
 package io.skep.plans.text;
 
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -71,6 +75,30 @@ public final class UserFiles {
     /** Reads and decodes a stream, such as standard input. */
     public static String text(InputStream input) throws IOException {
         return decode(bytes(input));
+    }
+
+    /**
+     * Decodes a stream as it arrives, for input that is answered line by line. Waits for the first character. Invalid bytes are replaced, so
+     * that they spoil only their own line.
+     */
+    public static BufferedReader reader(InputStream input) throws IOException {
+        BufferedInputStream buffered = new BufferedInputStream(input);
+        buffered.mark(3);
+        // Only a byte that may start a byte order mark is a reason to wait for more.
+        int length = switch (buffered.read()) {
+            case -1 -> 0;
+            case 0xEF -> 3;
+            case 0xFE, 0xFF -> 2;
+            default -> 1;
+        };
+        if (length == 0) {
+            return new BufferedReader(Reader.nullReader());
+        }
+        buffered.reset();
+        byte[] start = buffered.readNBytes(length);
+        buffered.reset();
+        buffered.skipNBytes(content(start).position());
+        return new BufferedReader(new InputStreamReader(buffered, charset(start)));
     }
 
     /** Decodes the content of a file, without its byte order mark. */

@@ -55,10 +55,11 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
             List<Finding> findings =
                     new ArrayList<>(hosts.subjects().isEmpty() ? List.of() : findings(plan, context, hosts, looked));
             // Nothing is downloaded for a plan that is refused anyway.
-            if (findings.stream().noneMatch(Finding::fatal)) {
+            boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
+if (checksEngines) {
                 engines.problems().forEach(problem -> findings.add(Finding.of(problem)));
             }
-            judge(findings);
+            judge(findings, checksEngines ? engines.hosts() : new TreeSet<>());
         } finally {
             Duration took = Duration.between(start, now.get());
             contacted.forEach(host -> listener.on(new Event.LookEnded(host, took)));
@@ -81,7 +82,8 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
         return findings;
     }
 
-    private void judge(List<Finding> findings) {
+    /** @param prepared the hosts on which the engine checks may have prepared an installation */
+private void judge(List<Finding> findings, SortedSet<Address> prepared) {
         List<Finding> grave = findings.stream().filter(Finding::fatal).toList();
         List<Finding> sorted =
                 new ArrayList<>(findings.stream().filter(each -> !each.fatal()).toList());
@@ -92,12 +94,16 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
         if (!grave.isEmpty()) {
             throw new Unfit("The hosts are not fit for this plan, for "
                     + (grave.size() == 1 ? "the reason" : "the " + grave.size() + " reasons")
-                    + " above. Nothing was changed. Mend that and apply again; skep doctor looks all hosts over."
+                    + " above. " + effects(prepared) + " Mend that and apply again; skep doctor looks all hosts over."
                     + " To go on anyway, add -skip-preflight.");
         }
     }
 
-    private static String named(SortedSet<Address> hosts) {
+    private static String effects(SortedSet<Address> prepared) {
+return prepared.isEmpty() ? "Nothing was changed." : "No step of the plan was run, but the checks may have added a package repository, refreshed package lists and left downloads on " + named(prepared) + ".";
+}
+
+private static String named(SortedSet<Address> hosts) {
         List<String> names = hosts.stream().map(Address::label).toList();
         return names.size() <= NAMED
                 ? String.join(", ", names)

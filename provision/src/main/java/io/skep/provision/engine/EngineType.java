@@ -198,7 +198,7 @@ public final class EngineType implements ResourceType {
                 ConfigureEngine.class,
                 "ConfigureDrainedEngine",
                 ConfigureDrainedEngine.class,
-                "PreloadImages",
+                "CheckContainerStart", CheckContainerStart.class, "PreloadImages",
                 PreloadImages.class,
                 "PatchSystem",
                 PatchSystem.class,

@@ -23,8 +23,6 @@ import java.util.Optional;
  * @param first whether the engine is new to the state: no drain and no order of managers is planned for it, so one in a swarm is left for the next plan
  */
 public record PatchSystem(Address address, Entries spec, boolean first) implements Step {
-    private static final Duration LIMIT = Duration.ofMinutes(15);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     @Override
     public Address target() {
@@ -63,13 +61,7 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
             world.say("note: starting " + host.name() + " anew");
             EngineFiles.checked(host.connection().run(SystemPatches.REBOOT));
         }
-        awaitEngine(host);
-        Optional<String> failure = ContainerCheck.failure(host, List.of());
-        if (failure.isPresent()) {
-            throw new UserError(
-                    host.name() + ": Docker Engine starts no container since the system's packages were upgraded: "
-                            + failure.get() + ". Fix the host, then run skep apply");
-        }
+        CheckContainerStart.verify(host, "the system's packages were upgraded");
         host.connection().upload(level.getBytes(StandardCharsets.UTF_8), SystemPatches.LEVEL, "0644");
         return host.outputs(wanted);
     }
@@ -89,28 +81,4 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
         }
     }
 
-    private static void awaitEngine(EngineHost host) throws RemoteException, InterruptedException {
-        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
-        for (Optional<String> why = away(host); why.isPresent(); why = away(host)) {
-            if (!backoff.awaitNext()) {
-                throw new RemoteException(
-                        host.name() + " is not back " + LIMIT.toMinutes()
-                                + " minutes after its packages were upgraded: " + why.get()
-                                + ". Look at its console, and run skep apply",
-                        false);
-            }
-        }
-    }
-
-    /** Why it is not back; a system on its way down or up may refuse in any manner. */
-    private static Optional<String> away(EngineHost host) throws InterruptedException {
-        try {
-            if (host.connection().download(SystemPatches.REBOOTING).isPresent()) {
-                return Optional.of("it did not shut down");
-            }
-            return host.status().works() ? Optional.empty() : Optional.of("its engine does not run");
-        } catch (RemoteException | UserError refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
-        }
-    }
 }

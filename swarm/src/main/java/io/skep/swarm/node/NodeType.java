@@ -1,5 +1,6 @@
 package io.skep.swarm.node;
 
+import java.util.function.Function;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
@@ -78,6 +79,13 @@ public final class NodeType implements ResourceType {
                             "Labels on the node that the topology does not set."))
             .withAttributes(BLOCK.attributes());
 
+    private final Function<Address, List<Step>> engineChecks;
+
+    /** @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them */
+    public NodeType(Function<Address, List<Step>> engineChecks) {
+        this.engineChecks = engineChecks;
+    }
+
     /**
      * The node that a host's block {@code swarm} asks for.
      *
@@ -105,8 +113,7 @@ public final class NodeType implements ResourceType {
                 : node;
     }
 
-    @Override
-    public String kind() {
+    @Override public String kind() {
         return "node";
     }
 
@@ -169,7 +176,7 @@ public final class NodeType implements ResourceType {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 new NodeJoin(address, after, planned).steps();
-            case Change.Update update -> new NodeUpdate(update, planned).steps();
+            case Change.Update update -> new NodeUpdate(update, planned).steps(engineChecks.apply(update.address()));
             case Change.Replace replace -> {
                 List<Step> steps = new ArrayList<>(removed(replace.address(), replace.before(), planned));
                 steps.addAll(new NodeJoin(replace.address(), replace.after(), planned).anew());

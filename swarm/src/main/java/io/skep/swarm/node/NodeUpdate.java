@@ -79,15 +79,22 @@ record NodeUpdate(Change.Update change, Planned planned) {
                                 .isEmpty());
     }
 
-    /** The acts of the change itself. */
-    List<Step> steps() {
+    /**
+     * The steps of the change itself.
+     *
+     * @param engineChecks prove that its engine works
+     */
+    List<Step> steps(List<Step> engineChecks) {
         Address address = change.address();
         Entries after = change.after();
         List<Step> steps = new ArrayList<>();
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
         }
-        String role = Values.textOf(after, "role").orElse("");
+        if (needsEngineCheck()) {
+steps.addAll(engineChecks);
+}
+String role = Values.textOf(after, "role").orElse("");
         if (role.equals(NodeType.MANAGER)
                 && !Values.textOf(change.before(), "role").orElse(role).equals(role)) {
             steps.add(new PromoteNode(address));
@@ -113,6 +120,13 @@ record NodeUpdate(Change.Update change, Planned planned) {
                 || (planned.seen(address) instanceof Seen.Present(Entries _, Entries outputs)
                         ? Noted.in(outputs).isPresent()
                         : planned.begun(address));
+    }
+
+    /** An engine that the plan restarts is checked by its own steps. That does not cover a reboot by the driver, in this run or an unfinished one. */
+    private boolean needsEngineCheck() {
+        Address address = change.address();
+        return Outage.of(planned.change(address.as(Outage.HOST))).isPresent()
+                || (isChecked() && !Outage.comes(planned, address));
     }
 
     /** Whether it is locked, or may be once its engine or host has been changed. */

@@ -1,5 +1,8 @@
 package io.skep.swarm.stack;
 
+import java.util.Map;
+import java.util.TreeMap;
+import io.skep.plans.text.value.Value.Secret;
 import io.skep.swarm.stack.Interpolation.Wrong;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -29,13 +32,15 @@ final class EnvFile {
      * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads differently
      * @param inherited the variables whose last line is their name alone
      * @param expanded the names that values refer to
+     * @param derived the variables whose values depend on a sensitive one, each with a secret that it depends on
      */
     record Parsed(
             SequencedMap<String, String> variables,
             Set<Integer> unsetLines,
             Set<Integer> interpretedLines,
             Set<String> inherited,
-            Set<String> expanded) {}
+            Set<String> expanded,
+ Map<String, Secret> derived) {}
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -47,12 +52,19 @@ final class EnvFile {
     private final Set<String> inherited = new TreeSet<>();
     private final Set<String> expanded = new TreeSet<>();
     private final Function<String, Optional<String>> earlier;
+    private final Function<String, Optional<Secret>> secrets;
+    private final Map<String, Secret> derived = new TreeMap<>();
+
+    /** A secret that the value being read refers to. */
+    private Optional<Secret> referenced = Optional.empty();
+
     private long length;
     private int at;
     private int lineNumber = 1;
 
     private EnvFile(
-            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier) {
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier, Function<String, Optional<Secret>> secrets) {
+this.secrets = secrets;
         this.text = text.replace("\r\n", "\n");
         this.around = around;
         this.earlier = earlier;
@@ -62,16 +74,15 @@ final class EnvFile {
      * The variables of a file, in its order. Fails with a sentence that names a line and no value.
      *
      * @param earlier the variables of the files before this one, which values may refer to
+     * @param secrets those of the variables in {@code around} that are sensitive
      */
     static Parsed read(
-            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier)
-            throws Wrong {
-        return new EnvFile(text, around, earlier).parse(false);
+            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier, Function<String, Optional<Secret>> secrets) throws Wrong { return new EnvFile(text, around, earlier, secrets).parse(false);
     }
 
     /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
     static Parsed raw(String text, Function<String, Optional<String>> around) throws Wrong {
-        return new EnvFile(text, around, _ -> Optional.empty()).parse(true);
+        return new EnvFile(text, around, _ -> Optional.empty(), _ -> Optional.empty()).parse(true);
     }
 
     private Parsed parse(boolean raw) throws Wrong {
@@ -94,7 +105,7 @@ final class EnvFile {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
             }
         }
-        return new Parsed(found, unsetLines, interpretedLines, inherited, expanded);
+        return new Parsed(found, unsetLines, interpretedLines, inherited, expanded, derived);
     }
 
     private void rawLine(String line) throws Wrong {
@@ -113,12 +124,15 @@ final class EnvFile {
         around.apply(name).ifPresent(value -> {
             found.put(name, value);
             inherited.add(name);
+derived.remove(name);
         });
     }
 
     private void set(String name, String value) {
         found.put(name, value);
         inherited.remove(name);
+referenced.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
+referenced = Optional.empty();
     }
 
     private void line(String line, int end) throws Wrong {
@@ -179,6 +193,7 @@ final class EnvFile {
     private String filled(String plain) throws Wrong {
         Function<String, Optional<String>> all = name -> {
             expanded.add(name);
+referenced = secret(name).or(() -> referenced);
             return around.apply(name)
                     .or(() -> Optional.ofNullable(found.get(name)))
                     .or(() -> earlier.apply(name));
@@ -187,7 +202,8 @@ final class EnvFile {
         try {
             value = new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
         } catch (Wrong wrong) {
-            throw new Wrong("Line " + lineNumber + ": " + wrong.words());
+            // The message of ${NAME:?message} is expanded too.
+throw new Wrong("Line " + lineNumber + ": " + (referenced.isEmpty() ? wrong.words() : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."));
         }
         length += value.length();
         if (length > Interpolation.MAX_TOTAL) {
@@ -196,7 +212,11 @@ final class EnvFile {
         return value;
     }
 
-    private static String unescaped(String inner) {
+    private Optional<Secret> secret(String name) {
+return around.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
+}
+
+private static String unescaped(String inner) {
         return ESCAPE.matcher(inner)
                 .replaceAll(escape -> Matcher.quoteReplacement(
                         switch (escape.group(1)) {

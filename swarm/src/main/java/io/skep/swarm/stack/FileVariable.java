@@ -1,5 +1,6 @@
 package io.skep.swarm.stack;
 
+import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValueText;
@@ -13,8 +14,9 @@ import java.util.regex.Pattern;
  *
  * @param path of the file, relative to the topology's directory
  * @param file the content of the file
+ * @param derivedFrom a secret that its value depends on, which makes it sensitive too
  */
-record FileVariable(String path, String file, String name, String text) {
+record FileVariable(String path, String file, String name, String text, Optional<Secret> derivedFrom) {
 
     /** The ways to write a value as it is: in single quotes, in double quotes, without any. */
     private static final List<String> WAYS =

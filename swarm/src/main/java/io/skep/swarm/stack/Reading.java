@@ -104,7 +104,7 @@ final class Reading {
             }
             EnvFile.Parsed parsed = format == EnvFormat.RAW
                     ? EnvFile.raw(text, around::text)
-                    : EnvFile.read(text, around::text, earlier);
+                    : EnvFile.read(text, around::text, earlier, around::sensitive);
             warn(
                     "Variable not set",
                     path,
@@ -178,7 +178,7 @@ final class Reading {
                 .ifPresent(read -> bytes(path, asked).ifPresent(bytes -> {
                     String text = UserFiles.decodeLeniently(bytes);
                     read.variables()
-                            .forEach((name, value) -> found.put(name, new FileVariable(path, text, name, value)));
+                            .forEach((name, value) -> found.put(name, new FileVariable(path, text, name, value, Optional.ofNullable(read.derived().get(name)))));
                 }));
         return found;
     }

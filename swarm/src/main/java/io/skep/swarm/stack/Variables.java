@@ -38,7 +38,12 @@ record Variables(Entries block, Map<String, String> process, Map<String, FileVar
 
     /** Whether a variable is secret. */
     boolean secret(String name) {
-        return block.get(name) instanceof Secret;
+        return sensitive(name).isPresent();
+    }
+
+    /** The value of a variable that is sensitive in the block, or that {@code .env} derives from one. */
+    Optional<Secret> sensitive(String name) {
+        return value(name).filter(Secret.class::isInstance).map(Secret.class::cast);
     }
 
     /** The value of a variable, which may be secret. */
@@ -47,9 +52,15 @@ record Variables(Entries block, Map<String, String> process, Map<String, FileVar
             return Optional.of(block.get(name));
         }
         String found = process.get(name);
-        return Optional.ofNullable(found)
-                .or(() -> Optional.ofNullable(file.get(name)).map(FileVariable::text))
-                .map(Values::text);
+        return Optional.ofNullable(found).<Value>map(Values::text).or(() -> Optional.ofNullable(file.get(name)).map(this::fromFile));
+    }
+
+    /** A plain copy of a secret is that secret, so a saved plan can compute it again. */
+    private Value fromFile(FileVariable variable) {
+        Value text = Values.text(variable.text());
+        return variable.derivedFrom()
+                .<Value>map(secret -> secret.inner().equals(text) ? secret : new Secret(text, source(variable.name())))
+                .orElse(text);
     }
 
     /** The value of a variable as a secret, whose source says where it is to be had again. */

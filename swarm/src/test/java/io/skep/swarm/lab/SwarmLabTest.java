@@ -45,7 +45,7 @@ class SwarmLabTest {
     private static final Address WEB = Address.of("service", "web");
 
     private final ResourceType swarm = new SwarmType();
-    private final ResourceType node = new NodeType();
+    private final ResourceType node = new NodeType(_ -> List.of());
     private final ResourceType network = new NetworkType();
     private final ResourceType service = new ServiceType();
     private final Entries swarmSpec = Entries.NONE.with("task_history_limit", Values.number(3));

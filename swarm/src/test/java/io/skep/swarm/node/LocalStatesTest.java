@@ -124,9 +124,9 @@ class LocalStatesTest {
         FakePlanned silent = Fleet.staying().saw(Cluster.ADDRESS, new Seen.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
-        assertThat(new NodeType().before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
+        assertThat(new NodeType(_ -> List.of()).before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
                 .isEmpty();
-        assertThat(new NodeType()
+        assertThat(new NodeType(_ -> List.of())
                         .before(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), silent))
                 .containsExactly(new CheckUnlockKey(B));
     }
@@ -134,7 +134,7 @@ class LocalStatesTest {
     @Test
     void a_changed_engine_is_followed_by_a_look_whether_its_manager_is_locked() {
         Change engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
-        NodeType node = new NodeType();
+        NodeType node = new NodeType(_ -> List.of());
         var following = node.following(UNLOCKED, engine);
 
         assertThat(node.following(MANAGER, engine)).isEmpty();
@@ -276,7 +276,7 @@ class LocalStatesTest {
                 .wants(C, worker)
                 .changes(new Change.Create(B, worker, false))
                 .changes(new Change.Create(C, worker, false));
-        NodeType type = new NodeType();
+        NodeType type = new NodeType(_ -> List.of());
         List<Step> first = type.steps(planned.change(B), planned);
         List<Step> last = type.steps(planned.change(C), planned);
 

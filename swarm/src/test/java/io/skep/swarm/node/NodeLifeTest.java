@@ -36,10 +36,10 @@ class NodeLifeTest {
         FakePlanned planned =
                 Fleet.staying().saw(Fleet.node("a"), new Seen.Present(Fleet.spec("manager"), Entries.NONE));
 
-        assertThat(new NodeType().steps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planned))
+        assertThat(new NodeType(_ -> List.of()).steps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planned))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "DemoteNode", "ApplyNodeSettings");
-        assertThat(new NodeType().steps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planned))
+        assertThat(new NodeType(_ -> List.of()).steps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planned))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "ApplyNodeSettings");
     }
@@ -49,12 +49,12 @@ class NodeLifeTest {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
-        assertThat(new NodeType().before(demotion, engine, Fleet.staying().changes(engine)))
+        assertThat(new NodeType(_ -> List.of()).before(demotion, engine, Fleet.staying().changes(engine)))
                 .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
-        assertThat(new NodeType().steps(demotion, Fleet.staying().changes(engine)))
+        assertThat(new NodeType(_ -> List.of()).steps(demotion, Fleet.staying().changes(engine)))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("ApplyNodeSettings");
-        assertThat(new NodeType().steps(demotion, Fleet.staying()))
+        assertThat(new NodeType(_ -> List.of()).steps(demotion, Fleet.staying()))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("DemoteNode", "ApplyNodeSettings");
     }
@@ -382,7 +382,7 @@ class NodeLifeTest {
     void one_that_came_unrecorded_is_recognised_or_demoted_before_its_engine_is_changed() {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         FakePlanned planned = Fleet.staying().changes(new Change.Create(A, Fleet.spec("manager"), true));
-        NodeType node = new NodeType();
+        NodeType node = new NodeType(_ -> List.of());
 
         assertThat(node.before(
                         new Change.Update(A, Fleet.spec("manager"), Fleet.spec("manager"), List.of()),

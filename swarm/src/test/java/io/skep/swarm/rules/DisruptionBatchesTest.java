@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** In which order engines of another version go through a swarm. */
 class DisruptionBatchesTest {
 
-    private static final NodeType TYPE = new NodeType();
+    private static final NodeType TYPE = new NodeType(_ -> List.of());
     private final HandGraph graph = new HandGraph();
     private final FakePlanned planned = new FakePlanned();
 

@@ -93,7 +93,7 @@ class LockedManagersTest {
 
     @Test
     void managers_with_changed_addresses_are_replaced_one_after_the_other() {
-        NodeType type = new NodeType();
+        NodeType type = new NodeType(_ -> List.of());
         HandGraph graph = new HandGraph();
         FakePlanned planned = Fleet.staying();
         for (String name : List.of("a", "b", "c")) {

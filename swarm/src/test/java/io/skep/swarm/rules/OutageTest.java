@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Engines that go for a while without a new version: for their settings, with their hosts, or while their nodes are left out of the plan. */
 class OutageTest {
 
-    private static final NodeType TYPE = new NodeType();
+    private static final NodeType TYPE = new NodeType(_ -> List.of());
     private static final Difference LOGS =
             new Difference("log_opts[\"max-size\"]", Values.text("1m"), Values.text("5m"), false);
     private static final Difference MEMORY =

@@ -36,7 +36,7 @@ class RulesTest {
     private static final Address C = Fleet.node("c");
     private static final Address WEB = Address.of("service", "web");
     private static final Address NET = Address.of("network", "net");
-    private final NodeType node = new NodeType();
+    private final NodeType node = new NodeType(_ -> List.of());
 
     @Test
     void managers_join_one_after_the_other() {

@@ -17,9 +17,14 @@ import java.util.Optional;
 public final class HonestHealth implements Promise {
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException {
-        Optional<State> state = trial.store().load();
+        return unreported(trial.world(), trial);
+}
+
+/** A host that is broken in a world, and that {@code status} or {@code doctor} does not report when run in a trial. */
+public static Optional<String> unreported(SimulatedWorld world, Trial trial) throws InterruptedException {
+Optional<State> state = trial.store().load();
         List<String> broken =
-                state.map(stored -> brokenHosts(trial.world(), stored)).orElse(List.of());
+                state.map(stored -> brokenHosts(world, stored)).orElse(List.of());
         if (broken.isEmpty()) {
             return Optional.empty();
         }
@@ -34,7 +39,7 @@ public final class HonestHealth implements Promise {
                 new StatusText(state.orElseThrow(), survey, survey.window().now(), health.networking());
         status.text(Optional.empty(), Optional.empty(), new LegacyText(List.of()));
         String problems = String.join("\n", status.problems());
-        return brokenHosts(trial.world(), state.orElseThrow()).stream()
+        return brokenHosts(world, state.orElseThrow()).stream()
                 .filter(broken::contains)
                 .filter(host -> !doctor.contains(host) || !problems.contains(host))
                 .findFirst()

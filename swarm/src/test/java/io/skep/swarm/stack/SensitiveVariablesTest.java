@@ -1,0 +1,73 @@
+package io.skep.swarm.stack;
+
+import io.skep.plans.text.value.Values;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.skep.plans.text.value.Value;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
+import io.skep.plans.text.value.Value.Entries;
+import static org.assertj.core.api.Assertions.assertThat;
+/** A value that {@code .env} derives from a sensitive variable is sensitive too. */
+class SensitiveVariablesTest {
+
+    private static final Value SECRET = new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
+
+    private static Stacked withDotEnv(Stacked stack, String dotEnv) {
+        stack.beside.with(".env", dotEnv);
+        return stack.put("environment", Entries.NONE.with("PASS", SECRET));
+    }
+
+    private static Value variableB(Stacked stack) {
+        return Values.entriesOf(stack.resource("service.shop_web").spec(), "env").get("B");
+    }
+
+    private static String diagnostics(Stacked stack) {
+        stack.resources();
+        return String.join("\n", stack.said());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"B=${PASS}", "B=\"$PASS\"", "B=${UNSET:-${PASS}}", "A=$PASS\nB=$A", "B=$PASS\nB=$B", "PASS\nB=$PASS", "A=$PASS\nB=$A\nA=plain"})
+    void a_copy_is_the_same_secret(String dotEnv) {
+        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv))).isEqualTo(SECRET);
+    }
+
+    @Test
+    void a_value_that_contains_a_secret_is_a_secret_and_its_source_shows_no_part_of_it() {
+        Stacked stack = withDotEnv(Stacked.service("env_file: a.env"), "A=app:${PASS}\nB=pg://${A}@db");
+        stack.beside.with("a.env", "B");
+
+        assertThat(variableB(stack)).isEqualTo(new Value.Secret(Values.text("pg://app:hunter2@db"), new Value.Source("environment(\"B\")", Entries.NONE)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"A=$PASS\nB=plain", "B=$PASS\nB=plain", "A=$PASS\nA=plain\nB=$A", "B=${UNSET:-plain}"})
+    void other_values_stay_plain(String dotEnv) {
+        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv))).isEqualTo(Values.text("plain"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"command: run ${B}", "command: run ${UNSET:-${B}}", "env_file: copy.env", "env_file: default.env", "label_file: copy.env", "label_file: name.env"})
+    void a_copy_is_not_expanded_into_text(String keys) {
+        Stacked stack = withDotEnv(Stacked.service(keys), "B=${PASS}");
+        stack.beside.with("copy.env", "C=${B}").with("default.env", "C=${UNSET:-$B}").with("name.env", "B");
+
+        assertThat(diagnostics(stack)).contains("The variable B is sensitive").doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[db/compose.yaml]", "[{path: db/compose.yaml, env_file: db/.env}]"})
+    void the_variables_of_an_included_file_are_covered(String include) {
+        Stacked stack = withDotEnv(Stacked.of("include: " + include), "B=${PASS}");
+        stack.beside.with("db/.env", "C=${B}").with("db/compose.yaml", "services: {db: {image: 'db:${C}'}}");
+
+        assertThat(diagnostics(stack)).contains("The variable C is sensitive").doesNotContain("hunter2");
+    }
+
+    @Test
+    void the_message_of_a_required_variable_does_not_show_a_secret() {
+        Stacked stack = withDotEnv(Stacked.service("user: app"), "B=${UNSET:?not ${PASS}}");
+
+        assertThat(diagnostics(stack)).contains(".env: Line 1").doesNotContain("hunter2");
+    }
+}
