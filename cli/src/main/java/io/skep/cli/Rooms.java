@@ -1,6 +1,5 @@
 package io.skep.cli;
 
-import io.skep.provision.engine.CheckContainerStart;
 import io.skep.cli.command.Connections;
 import io.skep.cli.simulated.RoutedHosts;
 import io.skep.cli.simulated.SimulatedWorld;
@@ -22,6 +21,7 @@ import io.skep.plans.topology.BlockType;
 import io.skep.plans.topology.StateSettings;
 import io.skep.plans.topology.Topology;
 import io.skep.provision.ProvisionTypes;
+import io.skep.provision.engine.CheckContainerStart;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
 import java.nio.file.Path;

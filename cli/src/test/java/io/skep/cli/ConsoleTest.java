@@ -1,7 +1,5 @@
 package io.skep.cli;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.Playground.Left;
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expressions typed one by one. */
 class ConsoleTest {
@@ -39,23 +39,24 @@ class ConsoleTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-void input_may_have_a_byte_order_mark_and_crlf(String encoding) {
-byte[] input = "\uFEFF1 + 2\r\nupper(\"é\")\r\nexit\r\n9\r\n".getBytes(Charset.forName(encoding));
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void input_may_have_a_byte_order_mark_and_crlf(String encoding) {
+        byte[] input = "\uFEFF1 + 2\r\nupper(\"é\")\r\nexit\r\n9\r\n".getBytes(Charset.forName(encoding));
 
-Left left = here.answering(input, "console");
+        Left left = here.answering(input, "console");
 
-assertThat(left.err()).isEmpty();
-assertThat(left.out()).isEqualTo("3\n\"É\"\n");
-}
+        assertThat(left.err()).isEmpty();
+        assertThat(left.out()).isEqualTo("3\n\"É\"\n");
+    }
 
-@Test
-void input_may_be_shorter_than_a_byte_order_mark() {
-assertThat(here.answering("", "console").exit()).isZero();
-assertThat(here.answering("7", "console").out()).isEqualTo("7\n");
-}
+    @Test
+    void input_may_be_shorter_than_a_byte_order_mark() {
+        assertThat(here.answering("", "console").exit()).isZero();
+        assertThat(here.answering("7", "console").out()).isEqualTo("7\n");
+    }
 
-@Test void what_is_recorded_takes_the_place_of_what_is_known_after_apply() {
+    @Test
+    void what_is_recorded_takes_the_place_of_what_is_known_after_apply() {
         assertThat(here.answering("thing.a.id\n", "console").out()).isEqualTo("(known after apply)\n");
         here.type("apply", "-auto-approve");
 

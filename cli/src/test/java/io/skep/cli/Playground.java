@@ -75,10 +75,10 @@ final class Playground {
 
     /** Types a command, and this into its standard input. */
     Left answering(String input, String... words) {
-return answering(input.getBytes(StandardCharsets.UTF_8), words);
-}
+        return answering(input.getBytes(StandardCharsets.UTF_8), words);
+    }
 
-Left answering(byte[] input, String... words) {
+    Left answering(byte[] input, String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Surroundings around = new Surroundings(

@@ -1,6 +1,5 @@
 package io.skep.swarm;
 
-import java.util.function.Function;
 import io.skep.plans.apply.Step;
 import io.skep.plans.plan.OrderRule;
 import io.skep.plans.resource.Address;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** What this room offers: its kinds of resources, the blocks that ask for them, and the rules of their order. */
 public final class SwarmTypes {

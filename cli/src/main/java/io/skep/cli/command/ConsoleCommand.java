@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import io.skep.plans.text.UserFiles;
 import io.skep.cli.ExitCode;
 import io.skep.cli.Skep;
 import io.skep.cli.show.OutputText;
@@ -13,6 +12,7 @@ import io.skep.plans.text.DiagnosticText;
 import io.skep.plans.text.Diagnostics;
 import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.Sources;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.Opaque;
 import io.skep.plans.text.value.Value;
@@ -21,9 +21,7 @@ import io.skep.plans.topology.Resolver;
 import io.skep.plans.topology.TopologyReader;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,23 +56,25 @@ public final class ConsoleCommand implements Callable<Integer> {
         problems.forEach(each -> around.err().println(text.render(each)));
         boolean failed = problems.hasErrors();
         Optional<State> state = skep.state();
-prompt(terminal);
-BufferedReader lines = UserFiles.reader(around.in());
-for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
+        prompt(terminal);
+        BufferedReader lines = UserFiles.reader(around.in());
+        for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
             if (!line.isBlank()) {
-                failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text); }
-prompt(terminal); }
+                failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text);
+            }
+            prompt(terminal);
+        }
         return (failed && !terminal.reads() ? ExitCode.FAILED : ExitCode.SUCCESS).number();
     }
 
     private void prompt(Terminal terminal) {
-if (terminal.reads()) {
-skep.around().out().print("> ");
-skep.around().out().flush();
-}
-}
+        if (terminal.reads()) {
+            skep.around().out().print("> ");
+            skep.around().out().flush();
+        }
+    }
 
-private boolean answered(Expressions.Answer answer, Optional<State> state, DiagnosticText text) {
+    private boolean answered(Expressions.Answer answer, Optional<State> state, DiagnosticText text) {
         PrintWriter err = skep.around().err();
         for (Diagnostic problem : answer.problems()) {
             err.println(text.render(problem));

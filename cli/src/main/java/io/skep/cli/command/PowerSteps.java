@@ -1,6 +1,5 @@
 package io.skep.cli.command;
 
-import io.skep.provision.engine.CheckContainerStart;
 import io.skep.drivers.PowerHost;
 import io.skep.drivers.Powered.Power;
 import io.skep.drivers.ReachHost;
@@ -12,6 +11,7 @@ import io.skep.plans.state.State;
 import io.skep.plans.text.Diagnostic;
 import io.skep.plans.text.value.Values;
 import io.skep.plans.topology.Topology;
+import io.skep.provision.engine.CheckContainerStart;
 import io.skep.swarm.cluster.Cluster;
 import io.skep.swarm.node.Absence;
 import io.skep.swarm.node.Drained;
@@ -100,7 +100,7 @@ record PowerSteps(State state, Window window, Topology topology) {
             steps.addAll(List.of(power(host, Power.OFF), on, new ReachHost(host, on.name())));
             if (member(host)) {
                 steps.add(new CheckContainerStart(node));
-steps.addAll(Absence.after(node, mayHaveTasks(node)));
+                steps.addAll(Absence.after(node, mayHaveTasks(node)));
             }
         }
         return new Intended(steps, Optional.empty(), warnings);

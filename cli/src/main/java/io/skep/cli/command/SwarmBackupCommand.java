@@ -1,7 +1,7 @@
 package io.skep.cli.command;
 
-import io.skep.cli.simulated.SimulatedEndpoint;
 import io.skep.cli.ExitCode;
+import io.skep.cli.simulated.SimulatedEndpoint;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.plan.Survey;
 import io.skep.plans.remote.RemoteException;
@@ -68,7 +68,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                     BackupSource.of(operating.survey(state.get()).window(), Optional.ofNullable(host), operating.now());
             source.requireSafeToStop(alone, work.skep().typed());
             refuseSimulated(state.get(), source.address().as("host"));
-String typed = typed(work);
+            String typed = typed(work);
             Optional<ExitCode> failed = operating.carriedOut(
                     Disasters.backup(source.address(), source.facts().node(), operating.stamp(), alone), typed);
             if (failed.isPresent()) {
@@ -83,13 +83,17 @@ String typed = typed(work);
     }
 
     /** A simulated swarm has no Raft files to archive or unpack. */
-static void refuseSimulated(State state, Address host) {
-if (state.recorded(host).filter(recorded -> SimulatedEndpoint.is(recorded.outputs())).isPresent()) {
-throw new UserError("Host " + host.label() + " is simulated, and a simulated swarm cannot be backed up or restored. Nothing was changed. Use hosts that run a real Docker Engine.");
-}
-}
+    static void refuseSimulated(State state, Address host) {
+        if (state.recorded(host)
+                .filter(recorded -> SimulatedEndpoint.is(recorded.outputs()))
+                .isPresent()) {
+            throw new UserError(
+                    "Host " + host.label()
+                            + " is simulated, and a simulated swarm cannot be backed up or restored. Nothing was changed. Use hosts that run a real Docker Engine.");
+        }
+    }
 
-/** The command as it was typed. */
+    /** The command as it was typed. */
     private String typed(Work work) {
         return work.skep().typed() + " swarm backup" + (out == null ? "" : " -out=" + out)
                 + (host == null ? "" : " -host='" + host + "'") + (alone ? " -without-majority" : "");

@@ -1,11 +1,9 @@
 package io.skep.cli.simulated;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.skep.cli.simulated.promises.HonestHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.Trial.Ending;
+import io.skep.cli.simulated.promises.HonestHealth;
 import io.skep.cli.simulated.promises.Promise;
 import io.skep.drivers.HostTag;
 import io.skep.plans.plan.Plan;
@@ -22,6 +20,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What watches over the random runs is able to see: each promise is broken by hand here, and is found broken. */
 class BrokenPromisesTest {
@@ -182,21 +182,25 @@ class BrokenPromisesTest {
     }
 
     /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */
-@ParameterizedTest
-@ValueSource(strings = {"vanish", "crash", "flush"})
-void a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
-try (Trial healthy = new Trial("healthy-twin")) {
-healthy.perform(APPLY);
-assertThat(HonestHealth.unreported(trial.world(), healthy)).isEmpty();
+    @ParameterizedTest
+    @ValueSource(strings = {"vanish", "crash", "flush"})
+    void a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
+        try (Trial healthy = new Trial("healthy-twin")) {
+            healthy.perform(APPLY);
+            assertThat(HonestHealth.unreported(trial.world(), healthy)).isEmpty();
 
-Ending disturbed = trial.perform(new Operation(fault, "delta", 0, ""));
+            Ending disturbed = trial.perform(new Operation(fault, "delta", 0, ""));
 
-assertThat(HonestHealth.unreported(trial.world(), healthy)).get().asString().startsWith("delta is broken; doctor names []");
-assertThat(new HonestHealth().broken(trial, disturbed)).isEmpty();
-}
-}
+            assertThat(HonestHealth.unreported(trial.world(), healthy))
+                    .get()
+                    .asString()
+                    .startsWith("delta is broken; doctor names []");
+            assertThat(new HonestHealth().broken(trial, disturbed)).isEmpty();
+        }
+    }
 
-@Test void a_run_of_a_whole_day() throws InterruptedException {
+    @Test
+    void a_run_of_a_whole_day() throws InterruptedException {
         assertThat(broken(ended(well.before(), well.plan(), List.of(), Duration.ofDays(1))))
                 .containsExactly("EndsInTime");
     }

@@ -68,15 +68,16 @@ class EnginePreflightTest {
     }
 
     @Test
-void the_refusal_says_what_the_checks_may_have_left_on_the_hosts() throws IOException {
-write("28.99", "");
+    void the_refusal_says_what_the_checks_may_have_left_on_the_hosts() throws IOException {
+        write("28.99", "");
 
-assertThat(skep.type("apply", "-auto-approve").err().replaceAll("\\s+", " "))
-.contains("No step of the plan was run", "refreshed package lists and left downloads on a, b, c.")
-.doesNotContain("Nothing was changed");
-}
+        assertThat(skep.type("apply", "-auto-approve").err().replaceAll("\\s+", " "))
+                .contains("No step of the plan was run", "refreshed package lists and left downloads on a, b, c.")
+                .doesNotContain("Nothing was changed");
+    }
 
-@Test void a_saved_plan_is_checked_too() throws IOException {
+    @Test
+    void a_saved_plan_is_checked_too() throws IOException {
         write("28.99", "");
         skep.type("plan", "-out=saved");
 

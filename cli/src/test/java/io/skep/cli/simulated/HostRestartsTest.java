@@ -1,6 +1,5 @@
 package io.skep.cli.simulated;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
@@ -19,6 +18,7 @@ import io.skep.plans.simulated.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostRestartsTest {
 
     private static final String DAEMON = "/etc/docker/daemon.json";
-private static final String TOPOLOGY = """
+    private static final String TOPOLOGY = """
             skep { name = "shop" }
             host "manager" {
               for_each = toset(["alpha", "bravo", "charlie"])
@@ -92,7 +92,7 @@ private static final String TOPOLOGY = """
 
     private final List<String> started = new ArrayList<>();
     private boolean rebootsHosts;
-private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
+    private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace(), Fate.KIND);
     private SimulatedSkep skep = new SimulatedSkep(Path.of(""), world, new FakePace());
 
     @BeforeEach
@@ -132,29 +132,30 @@ private SimulatedWorld world = SimulatedWorld.inMemory(Path.of(""), new FakePace
     }
 
     @Test
-void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
-// An engine reads this file when it starts, and then fails to start any container.
-world.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
-rebootsHosts = true;
+    void no_other_host_is_rebooted_until_the_first_starts_a_container() throws Exception {
+        // An engine reads this file when it starts, and then fails to start any container.
+        world.write("delta", DAEMON, "{\"log-opts\": {\"max-size\": \"ten\"}}");
+        rebootsHosts = true;
 
-for (int attempt = 0; attempt < 2; attempt++) {
-Left failed = skep.type("apply", "-auto-approve", "-parallelism=1");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Left failed = skep.type("apply", "-auto-approve", "-parallelism=1");
 
-assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
-assertThat(failed.out() + failed.err()).contains("delta: Docker Engine starts no container");
-assertThat(started).containsExactly("delta while [delta] are drained");
-assertThat(drained()).containsExactly("delta");
-}
+            assertThat(failed.exit()).as(failed.out() + failed.err()).isEqualTo(6);
+            assertThat(failed.out() + failed.err()).contains("delta: Docker Engine starts no container");
+            assertThat(started).containsExactly("delta while [delta] are drained");
+            assertThat(drained()).containsExactly("delta");
+        }
 
-world.write("delta", DAEMON, "{}");
-world.reboot("delta", Duration.ZERO);
+        world.write("delta", DAEMON, "{}");
+        world.reboot("delta", Duration.ZERO);
 
-assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
-assertThat(started).hasSize(5);
-assertThat(drained()).isEmpty();
-}
+        assertThat(skep.type("apply", "-auto-approve", "-parallelism=1").err()).isEmpty();
+        assertThat(started).hasSize(5);
+        assertThat(drained()).isEmpty();
+    }
 
-@Test void managers_that_nobody_would_wait_for_are_refused_with_what_to_type_instead() {
+    @Test
+    void managers_that_nobody_would_wait_for_are_refused_with_what_to_type_instead() {
         for (String word : List.of("-target=host.manager", "-refresh=false")) {
             Left refused = skep.type("apply", "-auto-approve", word);
 
@@ -190,9 +191,9 @@ assertThat(drained()).isEmpty();
 
         @Override
         public void after(String place, String act) {
-if (rebootsHosts && act.equals("create")) {
-world.reboot(place, Duration.ofSeconds(20));
-}
-}
+            if (rebootsHosts && act.equals("create")) {
+                world.reboot(place, Duration.ofSeconds(20));
+            }
+        }
     }
 }

@@ -142,7 +142,7 @@ class PowerTest {
                         "Stop host alpha (simulated): done",
                         "Start host alpha (simulated): done",
                         "Check that alpha starts containers: done",
-"Wait until alpha is back in the swarm: done",
+                        "Wait until alpha is back in the swarm: done",
                         "Have alpha take tasks: done",
                         "Drain bravo: done");
         assertThat(typed(0, "plan")).contains("No changes.");

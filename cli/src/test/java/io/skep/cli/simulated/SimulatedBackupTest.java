@@ -1,28 +1,29 @@
 package io.skep.cli.simulated;
 
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.fake.FakePace;
+import io.skep.plans.simulated.Fate;
+import io.skep.plans.state.form.Sha256;
 import io.skep.plans.state.seal.Passphrase;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
+import io.skep.plans.state.seal.Sealing;
+import io.skep.swarm.disaster.BackupFacts;
+import io.skep.swarm.disaster.BackupFile;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-import io.skep.swarm.disaster.BackupFacts;
-import io.skep.plans.fake.FakePace;
-import io.skep.swarm.disaster.BackupFile;
-import io.skep.plans.state.seal.Sealing;
-import java.util.List;
-import io.skep.plans.state.form.Sha256;
-import io.skep.plans.simulated.Fate;
-import static org.assertj.core.api.Assertions.assertThat;
 /** A simulated swarm has no Raft files, so the backup commands refuse it with a user error. */
 class SimulatedBackupTest {
     private static final String PASSPHRASE = "correct horse battery";
@@ -34,7 +35,8 @@ class SimulatedBackupTest {
     void backup_and_restore_are_refused() throws IOException {
         FakePace pace = new FakePace();
         try (SimulatedWorld world = SimulatedWorld.inMemory(folder.resolve(".skep"), pace, Fate.KIND)) {
-            SimulatedSkep skep = new SimulatedSkep(folder, world, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
+            SimulatedSkep skep =
+                    new SimulatedSkep(folder, world, pace).with(Map.of("SKEP_STATE_PASSPHRASE", PASSPHRASE));
             Files.writeString(folder.resolve("main.hcl"), """
                     skep { name = "shop" }
                     host "alpha" {
@@ -46,9 +48,12 @@ class SimulatedBackupTest {
                     """);
             assertThat(skep.type("apply", "-auto-approve").exit()).isZero();
             String state = skep.type("state", "pull").out();
-            writeBackup(field(state, "lineage"), world.swarms().iterator().next().id());
+            writeBackup(
+                    field(state, "lineage"), world.swarms().iterator().next().id());
 
-            for (Left refused : List.of(skep.type("swarm", "backup", "-without-majority"), skep.type("swarm", "restore", "swarm.backup", "-host=alpha", "-disaster", "-auto-approve"))) {
+            for (Left refused : List.of(
+                    skep.type("swarm", "backup", "-without-majority"),
+                    skep.type("swarm", "restore", "swarm.backup", "-host=alpha", "-disaster", "-auto-approve"))) {
                 assertThat(refused.exit()).as(refused.out() + refused.err()).isEqualTo(1);
                 assertThat(refused.err()).contains("Host alpha is simulated");
             }
@@ -57,20 +62,47 @@ class SimulatedBackupTest {
     }
 
     private static String field(String state, String name) {
-        return Pattern.compile("\"" + name + "\" *: *\"?([\\w-]+)").matcher(state).results().findFirst().orElseThrow().group(1);
+        return Pattern.compile("\"" + name + "\" *: *\"?([\\w-]+)")
+                .matcher(state)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     /** A backup that passes the checks of the file: it has the right members, all empty. */
     private void writeBackup(String lineage, String cluster) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream tar = new GZIPOutputStream(bytes)) {
-            for (String member : List.of("docker-state.json", "state.json", "certificates/swarm-node.crt", "certificates/swarm-node.key", "certificates/swarm-root-ca.crt", "raft/wal/0.wal")) {
-                tar.write(ByteBuffer.allocate(512).put(("swarm/" + member).getBytes(StandardCharsets.UTF_8)).put(124, (byte) '0').array());
+            for (String member : List.of(
+                    "docker-state.json",
+                    "state.json",
+                    "certificates/swarm-node.crt",
+                    "certificates/swarm-node.key",
+                    "certificates/swarm-root-ca.crt",
+                    "raft/wal/0.wal")) {
+                tar.write(ByteBuffer.allocate(512)
+                        .put(("swarm/" + member).getBytes(StandardCharsets.UTF_8))
+                        .put(124, (byte) '0')
+                        .array());
             }
             tar.write(new byte[1024]);
         }
         byte[] archive = bytes.toByteArray();
-        BackupFacts facts = new BackupFacts("shop", lineage, cluster, "alpha", "node", "10.0.0.1", "28.5.2", Instant.EPOCH, false, "", List.of("alpha (manager)"), Sha256.hex(archive), archive.length);
+        BackupFacts facts = new BackupFacts(
+                "shop",
+                lineage,
+                cluster,
+                "alpha",
+                "node",
+                "10.0.0.1",
+                "28.5.2",
+                Instant.EPOCH,
+                false,
+                "",
+                List.of("alpha (manager)"),
+                Sha256.hex(archive),
+                archive.length);
         new BackupFile(facts, archive).write(folder.resolve("swarm.backup"), Sealing.with(new Passphrase(PASSPHRASE)));
     }
 }

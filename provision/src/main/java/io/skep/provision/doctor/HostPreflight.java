@@ -56,7 +56,7 @@ public record HostPreflight(Supplier<Instant> now, Listener listener, Told told)
                     new ArrayList<>(hosts.subjects().isEmpty() ? List.of() : findings(plan, context, hosts, looked));
             // Nothing is downloaded for a plan that is refused anyway.
             boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
-if (checksEngines) {
+            if (checksEngines) {
                 engines.problems().forEach(problem -> findings.add(Finding.of(problem)));
             }
             judge(findings, checksEngines ? engines.hosts() : new TreeSet<>());
@@ -83,7 +83,7 @@ if (checksEngines) {
     }
 
     /** @param prepared the hosts on which the engine checks may have prepared an installation */
-private void judge(List<Finding> findings, SortedSet<Address> prepared) {
+    private void judge(List<Finding> findings, SortedSet<Address> prepared) {
         List<Finding> grave = findings.stream().filter(Finding::fatal).toList();
         List<Finding> sorted =
                 new ArrayList<>(findings.stream().filter(each -> !each.fatal()).toList());
@@ -100,10 +100,13 @@ private void judge(List<Finding> findings, SortedSet<Address> prepared) {
     }
 
     private static String effects(SortedSet<Address> prepared) {
-return prepared.isEmpty() ? "Nothing was changed." : "No step of the plan was run, but the checks may have added a package repository, refreshed package lists and left downloads on " + named(prepared) + ".";
-}
+        return prepared.isEmpty()
+                ? "Nothing was changed."
+                : "No step of the plan was run, but the checks may have added a package repository, refreshed package lists and left downloads on "
+                        + named(prepared) + ".";
+    }
 
-private static String named(SortedSet<Address> hosts) {
+    private static String named(SortedSet<Address> hosts) {
         List<String> names = hosts.stream().map(Address::label).toList();
         return names.size() <= NAMED
                 ? String.join(", ", names)

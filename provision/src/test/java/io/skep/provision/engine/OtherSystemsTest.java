@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,25 @@ class OtherSystemsTest {
             this.rest = rest;
         }
 
+        /** Where a recording that is older than these two commands lacks them. Empty this once the system is recorded again. */
+        Map<Integer, Command> written() {
+            return switch (this) {
+                case ROCKY -> commandsAt(List.of(11, 13, 55, 57, 110), List.of(24, 70, 85, 99, 118));
+                case FEDORA, AMAZON, SUSE -> commandsAt(List.of(10, 12, 53, 55, 108), List.of(23, 68, 83, 97, 116));
+                case ARCH -> commandsAt(List.of(10, 12, 53, 55, 70), List.of(23, 78));
+                case UBUNTU -> commandsAt(List.of(10, 12, 50, 52, 105), List.of(19, 65, 80, 94, 113));
+                case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
+                case FLATCAR -> commandsAt(List.of(11, 13, 41, 43, 61), List.of(20, 69));
+            };
+        }
+
+        private static Map<Integer, Command> commandsAt(List<Integer> setups, List<Integer> checks) {
+            Map<Integer, Command> commands = new TreeMap<>();
+            setups.forEach(position -> commands.put(position, HostSetup.COMMAND));
+            checks.forEach(position -> commands.put(position, ContainerCheck.COMMAND));
+            return commands;
+        }
+
         Path transcript() {
             return HOME.resolve("provision/src/test/resources/transcripts/" + system + ".txt");
         }
@@ -70,11 +90,12 @@ class OtherSystemsTest {
     @EnumSource
     void all_is_sent_as_it_was_recorded(Played played) throws Exception {
         String recorded = Files.readString(played.transcript());
-        Transcript host = Transcript.playing(recorded);
+        Transcript host = Transcript.playing(recorded, played.written());
 
         live(played, host);
 
         assertThat(host.text().length()).as("how much of it was played").isEqualTo(recorded.length());
+        assertThat(host.unsent()).as("written commands that were not sent").isEmpty();
     }
 
     @Tag("slow")

@@ -13,8 +13,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -25,11 +27,10 @@ import java.util.stream.Collectors;
  */
 final class Transcript implements Connection {
 
-    /** These two use no package tool and are not in the text. Beside a real host they run there; in playback they find a tidy, working host. */
-    private static final Set<String> UNRECORDED = Set.of(HostSetup.COMMAND.line(), ContainerCheck.COMMAND.line());
-
     private final Optional<Connection> host;
     private final Deque<String> recorded;
+    private final Map<Integer, Command> written;
+    private int position;
     private final List<String> scripts = new ArrayList<>();
     private final StringBuilder text = new StringBuilder();
 
@@ -37,19 +38,30 @@ final class Transcript implements Connection {
         Output on(Connection host) throws RemoteException, InterruptedException;
     }
 
-    private Transcript(Optional<Connection> host, String recorded) {
+    private Transcript(Optional<Connection> host, String recorded, Map<Integer, Command> written) {
+        this.written = new TreeMap<>(written);
         this.host = host;
         this.recorded = new ArrayDeque<>(recorded.isEmpty() ? List.of() : List.of(recorded.split("\n\n")));
     }
 
     /** One that is written as the host is used. */
     static Transcript beside(Connection host) {
-        return new Transcript(Optional.of(host), "");
+        return new Transcript(Optional.of(host), "", Map.of());
     }
 
-    /** One that answers as the text says. */
-    static Transcript playing(String text) {
-        return new Transcript(Optional.empty(), text);
+    /**
+     * One that answers as the text says.
+     *
+     * @param written commands that the recording lacks, by their position among all that are sent. Each must be sent exactly there. Its answer,
+     *     success without output, is written and not recorded.
+     */
+    static Transcript playing(String text, Map<Integer, Command> written) {
+        return new Transcript(Optional.empty(), text, written);
+    }
+
+    /** The positions of the written commands that have not been sent. */
+    Set<Integer> unsent() {
+        return written.keySet();
     }
 
     /** What has happened so far. */
@@ -104,8 +116,11 @@ final class Transcript implements Connection {
     }
 
     private Output exchange(String sent, Act act) throws RemoteException, InterruptedException {
-        if (UNRECORDED.contains(sent)) {
-            return host.isPresent() ? act.on(host.get()) : new Output(0, "", "");
+        position++;
+        Command expected = written.remove(position);
+        if (expected != null) {
+            assertThat(sent).as("command %d", position).isEqualTo(expected.line());
+            return new Output(0, "", "");
         }
         String asked = marked("$", named(sent));
         Output output = host.isPresent() ? act.on(host.get()) : played(asked);

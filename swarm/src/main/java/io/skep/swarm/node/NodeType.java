@@ -1,6 +1,5 @@
 package io.skep.swarm.node;
 
-import java.util.function.Function;
 import static io.skep.plans.schema.Attribute.defaulted;
 import static io.skep.plans.schema.Attribute.optional;
 import static io.skep.plans.schema.Attribute.required;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Kind {@code node}: the membership of {@code host.X} in the swarm is {@code node.X}. Its identity is the node id. */
 public final class NodeType implements ResourceType {
@@ -113,7 +113,8 @@ public final class NodeType implements ResourceType {
                 : node;
     }
 
-    @Override public String kind() {
+    @Override
+    public String kind() {
         return "node";
     }
 

@@ -92,9 +92,9 @@ record NodeUpdate(Change.Update change, Planned planned) {
             steps.add(new UnlockNode(address));
         }
         if (needsEngineCheck()) {
-steps.addAll(engineChecks);
-}
-String role = Values.textOf(after, "role").orElse("");
+            steps.addAll(engineChecks);
+        }
+        String role = Values.textOf(after, "role").orElse("");
         if (role.equals(NodeType.MANAGER)
                 && !Values.textOf(change.before(), "role").orElse(role).equals(role)) {
             steps.add(new PromoteNode(address));

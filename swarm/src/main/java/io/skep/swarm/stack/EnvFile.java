@@ -1,13 +1,13 @@
 package io.skep.swarm.stack;
 
-import java.util.Map;
-import java.util.TreeMap;
 import io.skep.plans.text.value.Value.Secret;
 import io.skep.swarm.stack.Interpolation.Wrong;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -40,7 +40,7 @@ final class EnvFile {
             Set<Integer> interpretedLines,
             Set<String> inherited,
             Set<String> expanded,
- Map<String, Secret> derived) {}
+            Map<String, Secret> derived) {}
 
     private static final int MAX_VARIABLES = 100_000;
 
@@ -63,8 +63,11 @@ final class EnvFile {
     private int lineNumber = 1;
 
     private EnvFile(
-            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier, Function<String, Optional<Secret>> secrets) {
-this.secrets = secrets;
+            String text,
+            Function<String, Optional<String>> around,
+            Function<String, Optional<String>> earlier,
+            Function<String, Optional<Secret>> secrets) {
+        this.secrets = secrets;
         this.text = text.replace("\r\n", "\n");
         this.around = around;
         this.earlier = earlier;
@@ -77,7 +80,12 @@ this.secrets = secrets;
      * @param secrets those of the variables in {@code around} that are sensitive
      */
     static Parsed read(
-            String text, Function<String, Optional<String>> around, Function<String, Optional<String>> earlier, Function<String, Optional<Secret>> secrets) throws Wrong { return new EnvFile(text, around, earlier, secrets).parse(false);
+            String text,
+            Function<String, Optional<String>> around,
+            Function<String, Optional<String>> earlier,
+            Function<String, Optional<Secret>> secrets)
+            throws Wrong {
+        return new EnvFile(text, around, earlier, secrets).parse(false);
     }
 
     /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
@@ -124,15 +132,15 @@ this.secrets = secrets;
         around.apply(name).ifPresent(value -> {
             found.put(name, value);
             inherited.add(name);
-derived.remove(name);
+            derived.remove(name);
         });
     }
 
     private void set(String name, String value) {
         found.put(name, value);
         inherited.remove(name);
-referenced.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
-referenced = Optional.empty();
+        referenced.ifPresentOrElse(secret -> derived.put(name, secret), () -> derived.remove(name));
+        referenced = Optional.empty();
     }
 
     private void line(String line, int end) throws Wrong {
@@ -193,7 +201,7 @@ referenced = Optional.empty();
     private String filled(String plain) throws Wrong {
         Function<String, Optional<String>> all = name -> {
             expanded.add(name);
-referenced = secret(name).or(() -> referenced);
+            referenced = secret(name).or(() -> referenced);
             return around.apply(name)
                     .or(() -> Optional.ofNullable(found.get(name)))
                     .or(() -> earlier.apply(name));
@@ -203,7 +211,11 @@ referenced = secret(name).or(() -> referenced);
             value = new Interpolation(all, _ -> unsetLines.add(lineNumber)).lenient(plain);
         } catch (Wrong wrong) {
             // The message of ${NAME:?message} is expanded too.
-throw new Wrong("Line " + lineNumber + ": " + (referenced.isEmpty() ? wrong.words() : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."));
+            throw new Wrong(
+                    "Line " + lineNumber + ": "
+                            + (referenced.isEmpty()
+                                    ? wrong.words()
+                                    : "The value cannot be expanded. The reason is not shown, because the line refers to a sensitive variable."));
         }
         length += value.length();
         if (length > Interpolation.MAX_TOTAL) {
@@ -213,10 +225,10 @@ throw new Wrong("Line " + lineNumber + ": " + (referenced.isEmpty() ? wrong.word
     }
 
     private Optional<Secret> secret(String name) {
-return around.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
-}
+        return around.apply(name).isPresent() ? secrets.apply(name) : Optional.ofNullable(derived.get(name));
+    }
 
-private static String unescaped(String inner) {
+    private static String unescaped(String inner) {
         return ESCAPE.matcher(inner)
                 .replaceAll(escape -> Matcher.quoteReplacement(
                         switch (escape.group(1)) {

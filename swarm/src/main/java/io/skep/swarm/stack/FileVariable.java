@@ -1,7 +1,7 @@
 package io.skep.swarm.stack;
 
-import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Value.Secret;
 import io.skep.plans.text.value.Value.Source;
 import io.skep.plans.text.value.ValueText;
 import java.util.List;

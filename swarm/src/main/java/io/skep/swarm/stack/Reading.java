@@ -178,7 +178,14 @@ final class Reading {
                 .ifPresent(read -> bytes(path, asked).ifPresent(bytes -> {
                     String text = UserFiles.decodeLeniently(bytes);
                     read.variables()
-                            .forEach((name, value) -> found.put(name, new FileVariable(path, text, name, value, Optional.ofNullable(read.derived().get(name)))));
+                            .forEach((name, value) -> found.put(
+                                    name,
+                                    new FileVariable(
+                                            path,
+                                            text,
+                                            name,
+                                            value,
+                                            Optional.ofNullable(read.derived().get(name)))));
                 }));
         return found;
     }

@@ -52,7 +52,9 @@ record Variables(Entries block, Map<String, String> process, Map<String, FileVar
             return Optional.of(block.get(name));
         }
         String found = process.get(name);
-        return Optional.ofNullable(found).<Value>map(Values::text).or(() -> Optional.ofNullable(file.get(name)).map(this::fromFile));
+        return Optional.ofNullable(found)
+                .<Value>map(Values::text)
+                .or(() -> Optional.ofNullable(file.get(name)).map(this::fromFile));
     }
 
     /** A plain copy of a secret is that secret, so a saved plan can compute it again. */

@@ -124,7 +124,8 @@ class LocalStatesTest {
         FakePlanned silent = Fleet.staying().saw(Cluster.ADDRESS, new Seen.Unreachable("no manager answers"));
         Entries down = Entries.NONE.with("running", Values.bool(false));
 
-        assertThat(new NodeType(_ -> List.of()).before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
+        assertThat(new NodeType(_ -> List.of())
+                        .before(node, new Change.Update(engine, down, Entries.NONE, List.of()), silent))
                 .isEmpty();
         assertThat(new NodeType(_ -> List.of())
                         .before(node, new Change.Update(engine, Entries.NONE, Entries.NONE, List.of()), silent))

@@ -36,10 +36,12 @@ class NodeLifeTest {
         FakePlanned planned =
                 Fleet.staying().saw(Fleet.node("a"), new Seen.Present(Fleet.spec("manager"), Entries.NONE));
 
-        assertThat(new NodeType(_ -> List.of()).steps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planned))
+        assertThat(new NodeType(_ -> List.of())
+                        .steps(new Change.Create(Fleet.node("a"), Fleet.spec("worker"), true), planned))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "DemoteNode", "ApplyNodeSettings");
-        assertThat(new NodeType(_ -> List.of()).steps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planned))
+        assertThat(new NodeType(_ -> List.of())
+                        .steps(new Change.Create(Fleet.node("a"), Fleet.spec("manager"), true), planned))
                 .extracting(step -> step.getClass().getSimpleName())
                 .containsExactly("JoinNode", "ApplyNodeSettings");
     }
@@ -49,7 +51,8 @@ class NodeLifeTest {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
-        assertThat(new NodeType(_ -> List.of()).before(demotion, engine, Fleet.staying().changes(engine)))
+        assertThat(new NodeType(_ -> List.of())
+                        .before(demotion, engine, Fleet.staying().changes(engine)))
                 .containsExactly(new DemoteNode(A, DemoteNode.SWARM_STAYS));
         assertThat(new NodeType(_ -> List.of()).steps(demotion, Fleet.staying().changes(engine)))
                 .extracting(step -> step.getClass().getSimpleName())

@@ -13,7 +13,9 @@ class EnvFileTest {
         return EnvFile.read(
                         text,
                         name -> name.equals("AROUND") ? Optional.of("around") : Optional.empty(),
-                        _ -> Optional.empty(), _ -> Optional.empty()).variables();
+                        _ -> Optional.empty(),
+                        _ -> Optional.empty())
+                .variables();
     }
 
     @Test

@@ -1,16 +1,19 @@
 package io.skep.swarm.stack;
 
-import io.skep.plans.text.value.Values;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.skep.plans.text.value.Value;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import io.skep.plans.text.value.Value.Entries;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.skep.plans.text.value.Value;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** A value that {@code .env} derives from a sensitive variable is sensitive too. */
 class SensitiveVariablesTest {
 
-    private static final Value SECRET = new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
+    private static final Value SECRET =
+            new Value.Secret(Values.text("hunter2"), new Value.Source("var.password", Entries.NONE));
 
     private static Stacked withDotEnv(Stacked stack, String dotEnv) {
         stack.beside.with(".env", dotEnv);
@@ -18,7 +21,8 @@ class SensitiveVariablesTest {
     }
 
     private static Value variableB(Stacked stack) {
-        return Values.entriesOf(stack.resource("service.shop_web").spec(), "env").get("B");
+        return Values.entriesOf(stack.resource("service.shop_web").spec(), "env")
+                .get("B");
     }
 
     private static String diagnostics(Stacked stack) {
@@ -27,9 +31,19 @@ class SensitiveVariablesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"B=${PASS}", "B=\"$PASS\"", "B=${UNSET:-${PASS}}", "A=$PASS\nB=$A", "B=$PASS\nB=$B", "PASS\nB=$PASS", "A=$PASS\nB=$A\nA=plain"})
+    @ValueSource(
+            strings = {
+                "B=${PASS}",
+                "B=\"$PASS\"",
+                "B=${UNSET:-${PASS}}",
+                "A=$PASS\nB=$A",
+                "B=$PASS\nB=$B",
+                "PASS\nB=$PASS",
+                "A=$PASS\nB=$A\nA=plain"
+            })
     void a_copy_is_the_same_secret(String dotEnv) {
-        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv))).isEqualTo(SECRET);
+        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv)))
+                .isEqualTo(SECRET);
     }
 
     @Test
@@ -37,20 +51,34 @@ class SensitiveVariablesTest {
         Stacked stack = withDotEnv(Stacked.service("env_file: a.env"), "A=app:${PASS}\nB=pg://${A}@db");
         stack.beside.with("a.env", "B");
 
-        assertThat(variableB(stack)).isEqualTo(new Value.Secret(Values.text("pg://app:hunter2@db"), new Value.Source("environment(\"B\")", Entries.NONE)));
+        assertThat(variableB(stack))
+                .isEqualTo(new Value.Secret(
+                        Values.text("pg://app:hunter2@db"), new Value.Source("environment(\"B\")", Entries.NONE)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"A=$PASS\nB=plain", "B=$PASS\nB=plain", "A=$PASS\nA=plain\nB=$A", "B=${UNSET:-plain}"})
     void other_values_stay_plain(String dotEnv) {
-        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv))).isEqualTo(Values.text("plain"));
+        assertThat(variableB(withDotEnv(Stacked.service("environment: [B]"), dotEnv)))
+                .isEqualTo(Values.text("plain"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"command: run ${B}", "command: run ${UNSET:-${B}}", "env_file: copy.env", "env_file: default.env", "label_file: copy.env", "label_file: name.env"})
+    @ValueSource(
+            strings = {
+                "command: run ${B}",
+                "command: run ${UNSET:-${B}}",
+                "env_file: copy.env",
+                "env_file: default.env",
+                "label_file: copy.env",
+                "label_file: name.env"
+            })
     void a_copy_is_not_expanded_into_text(String keys) {
         Stacked stack = withDotEnv(Stacked.service(keys), "B=${PASS}");
-        stack.beside.with("copy.env", "C=${B}").with("default.env", "C=${UNSET:-$B}").with("name.env", "B");
+        stack.beside
+                .with("copy.env", "C=${B}")
+                .with("default.env", "C=${UNSET:-$B}")
+                .with("name.env", "B");
 
         assertThat(diagnostics(stack)).contains("The variable B is sensitive").doesNotContain("hunter2");
     }

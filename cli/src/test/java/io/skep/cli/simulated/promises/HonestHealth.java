@@ -18,13 +18,12 @@ public final class HonestHealth implements Promise {
     @Override
     public Optional<String> broken(Trial trial, Trial.Ending ending) throws InterruptedException {
         return unreported(trial.world(), trial);
-}
+    }
 
-/** A host that is broken in a world, and that {@code status} or {@code doctor} does not report when run in a trial. */
-public static Optional<String> unreported(SimulatedWorld world, Trial trial) throws InterruptedException {
-Optional<State> state = trial.store().load();
-        List<String> broken =
-                state.map(stored -> brokenHosts(world, stored)).orElse(List.of());
+    /** A host that is broken in a world, and that {@code status} or {@code doctor} does not report when run in a trial. */
+    public static Optional<String> unreported(SimulatedWorld world, Trial trial) throws InterruptedException {
+        Optional<State> state = trial.store().load();
+        List<String> broken = state.map(stored -> brokenHosts(world, stored)).orElse(List.of());
         if (broken.isEmpty()) {
             return Optional.empty();
         }

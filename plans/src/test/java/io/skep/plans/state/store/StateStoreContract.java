@@ -1,10 +1,5 @@
 package io.skep.plans.state.store;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import io.skep.plans.state.keys.KeyUsage;
-import io.skep.plans.state.keys.KeyDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,24 +16,29 @@ import io.skep.plans.state.Progress;
 import io.skep.plans.state.Recorded;
 import io.skep.plans.state.State;
 import io.skep.plans.state.form.StateTexts;
+import io.skep.plans.state.keys.KeyDirectory;
+import io.skep.plans.state.keys.KeyUsage;
 import io.skep.plans.state.seal.Passphrase;
 import io.skep.plans.state.seal.Sealing;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a state may rely on wherever it is kept; sealed, so that what lies there is never its text. */
 public abstract class StateStoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(60);
 
     private static final Sealing ENCRYPTION = Sealing.with(new Passphrase("correct horse battery"));
-private static final StateTexts TEXTS = new StateTexts(new Types(List.of()), ENCRYPTION);
-private static final String KEY = "keys/a_ed25519";
+    private static final StateTexts TEXTS = new StateTexts(new Types(List.of()), ENCRYPTION);
+    private static final String KEY = "keys/a_ed25519";
     private static final Address HOST = Address.of("host", "a");
     private static final Entries SPEC = Entries.NONE.with("size", Values.text("canary"));
     private static final JournalEntry BEGUN = new JournalEntry.Begun(
@@ -110,52 +110,57 @@ private static final String KEY = "keys/a_ed25519";
     }
 
     @Test
-void generated_keys_reach_another_checkout_encrypted_and_leave_with_their_host(@TempDir Path first, @TempDir Path second) throws Exception {
-KeptStore store = checkout(first);
-try (Lock _ = store.lock("apply", Duration.ZERO)) {
-Journal journal = store.open(store.begin("shop", "lineage"), "shop", "plan");
-Files.createDirectories(first.resolve("keys"));
-Files.writeString(first.resolve(KEY), "first private key");
-journal.append(List.of(BEGUN));
-checkout(second).load();
-assertThat(second.resolve(KEY)).as("before the apply has ended").hasContent("first private key");
+    void generated_keys_reach_another_checkout_encrypted_and_leave_with_their_host(
+            @TempDir Path first, @TempDir Path second) throws Exception {
+        KeptStore store = checkout(first);
+        try (Lock _ = store.lock("apply", Duration.ZERO)) {
+            Journal journal = store.open(store.begin("shop", "lineage"), "shop", "plan");
+            Files.createDirectories(first.resolve("keys"));
+            Files.writeString(first.resolve(KEY), "first private key");
+            journal.append(List.of(BEGUN));
+            checkout(second).load();
+            assertThat(second.resolve(KEY)).as("before the apply has ended").hasContent("first private key");
 
-Files.writeString(first.resolve(KEY), "second private key");
-journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
-journal.close(now());
-}
+            Files.writeString(first.resolve(KEY), "second private key");
+            journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
+            journal.close(now());
+        }
 
-checkout(second).load();
-assertThat(second.resolve(KEY)).hasContent("second private key");
-assertThat(Names.KEYS.numbersIn(shelf().names())).containsExactly(2L);
-assertThat(shelf().read("keys-2.json").orElseThrow()).asString().contains("argon2id").doesNotContain("private key");
+        checkout(second).load();
+        assertThat(second.resolve(KEY)).hasContent("second private key");
+        assertThat(Names.KEYS.numbersIn(shelf().names())).containsExactly(2L);
+        assertThat(shelf().read("keys-2.json").orElseThrow())
+                .asString()
+                .contains("argon2id")
+                .doesNotContain("private key");
 
-try (Lock _ = store.lock("destroy", Duration.ZERO)) {
-Journal journal = store.open(now(), "shop", "plan");
-Files.delete(first.resolve(KEY));
-journal.append(List.of(new JournalEntry.Gone(HOST), new JournalEntry.Closed("complete")));
-journal.close(now());
-}
+        try (Lock _ = store.lock("destroy", Duration.ZERO)) {
+            Journal journal = store.open(now(), "shop", "plan");
+            Files.delete(first.resolve(KEY));
+            journal.append(List.of(new JournalEntry.Gone(HOST), new JournalEntry.Closed("complete")));
+            journal.close(now());
+        }
 
-checkout(second).load();
-assertThat(second.resolve(KEY)).doesNotExist();
-}
+        checkout(second).load();
+        assertThat(second.resolve(KEY)).doesNotExist();
+    }
 
-private KeptStore checkout(Path directory) {
-return store().sharingKeys(new KeyDirectory(directory), ENCRYPTION, new KeyUsage() {
-@Override
-public boolean hasCurrentCa(State state) {
-return false;
-}
+    private KeptStore checkout(Path directory) {
+        return store().sharingKeys(new KeyDirectory(directory), ENCRYPTION, new KeyUsage() {
+            @Override
+            public boolean hasCurrentCa(State state) {
+                return false;
+            }
 
-@Override
-public boolean needs(State state, String file) {
-return file.equals(KEY) && state.recorded(HOST).isPresent();
-}
-});
-}
+            @Override
+            public boolean needs(State state, String file) {
+                return file.equals(KEY) && state.recorded(HOST).isPresent();
+            }
+        });
+    }
 
-@Test void of_two_who_open_the_same_serial_one_is_refused() {
+    @Test
+    void of_two_who_open_the_same_serial_one_is_refused() {
         State state = begun();
         store().open(state, "shop", "plan");
 
