@@ -1,12 +1,12 @@
 package io.skep.cli.command;
 
-import io.skep.swarm.cluster.HostNamed;
 import io.skep.cli.ExitCode;
 import io.skep.plans.apply.Step;
 import io.skep.plans.plan.Survey;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.state.State;
+import io.skep.swarm.cluster.HostNamed;
 import io.skep.swarm.disaster.BackupFacts;
 import io.skep.swarm.disaster.BackupFile;
 import io.skep.swarm.disaster.Destination;
@@ -65,8 +65,9 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         try {
             Survey survey = operating.survey(state.get());
             backup.facts().requireSameSwarm(survey.window());
-            HostNamed.among(survey.window().outputs("host").keySet(), String.valueOf(host)).ifPresent(found -> SwarmBackupCommand.refuseSimulated(state.get(), found));
-Destination destination = Destination.of(
+            HostNamed.among(survey.window().outputs("host").keySet(), String.valueOf(host))
+                    .ifPresent(found -> SwarmBackupCommand.refuseSimulated(state.get(), found));
+            Destination destination = Destination.of(
                     survey.window(), String.valueOf(host), backup.facts().sha256());
             operating.say(told(backup.facts(), destination.host()));
             if (!asked(operating, state.get(), typed)) {

@@ -1,16 +1,16 @@
 package io.skep.provision.engine;
 
-import io.skep.plans.retry.Backoff;
-import io.skep.plans.resource.Address;
-import java.time.Instant;
-import java.util.Optional;
-import io.skep.plans.remote.RemoteException;
-import java.time.Duration;
-import io.skep.plans.apply.World;
-import io.skep.plans.text.value.Value.Entries;
-import java.util.List;
 import io.skep.plans.apply.Step;
+import io.skep.plans.apply.World;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.remote.RemoteException;
+import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.text.value.Value.Entries;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Waits for the engine of a host that was rebooted, and starts a container on it.
  *
@@ -47,7 +47,8 @@ public record CheckContainerStart(Address address) implements Step {
         awaitEngine(host, event);
         Optional<String> failure = ContainerCheck.failure(host, List.of());
         if (failure.isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine starts no container since " + event + ": " + failure.get() + ". Fix the host, then run skep apply");
+            throw new UserError(host.name() + ": Docker Engine starts no container since " + event + ": "
+                    + failure.get() + ". Fix the host, then run skep apply");
         }
     }
 
@@ -61,7 +62,6 @@ public record CheckContainerStart(Address address) implements Step {
                                 + ". Look at its console, and run skep apply",
                         false);
             }
-            
         }
     }
 

@@ -7,14 +7,10 @@ import io.skep.plans.remote.Command;
 import io.skep.plans.remote.Output;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Brings the packages around an engine up to date, starts the host anew where that is due, and waits for its engine. The level is written on the host
@@ -80,5 +76,4 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
                     false);
         }
     }
-
 }

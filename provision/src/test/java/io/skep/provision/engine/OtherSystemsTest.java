@@ -62,12 +62,9 @@ class OtherSystemsTest {
         /** Where a recording that is older than these two commands lacks them. Empty this once the system is recorded again. */
         Map<Integer, Command> written() {
             return switch (this) {
-                case SUSE -> commandsAt(List.of(10, 12, 53, 55, 108), List.of(23, 68, 83, 97, 116));
-                case ARCH -> commandsAt(List.of(10, 12, 53, 55, 70), List.of(23, 78));
                 case UBUNTU -> commandsAt(List.of(10, 12, 50, 52, 105), List.of(19, 65, 80, 94, 113));
                 case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
-                case FLATCAR -> commandsAt(List.of(11, 13, 41, 43, 61), List.of(20, 69));
-                case ROCKY, FEDORA, AMAZON -> Map.of();
+                case ROCKY, FEDORA, AMAZON, SUSE, ARCH, FLATCAR -> Map.of();
             };
         }
 
