@@ -21,6 +21,7 @@ import io.skep.plans.topology.BlockType;
 import io.skep.plans.topology.StateSettings;
 import io.skep.plans.topology.Topology;
 import io.skep.provision.ProvisionTypes;
+import io.skep.provision.engine.CheckContainerStart;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public record Rooms(
         List<ResourceType> types = new ArrayList<>();
         types.add(new HostType());
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources());
+        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
         blocks.addAll(ProvisionTypes.blocks());

@@ -141,6 +141,7 @@ class PowerTest {
                         "Drain alpha: done",
                         "Stop host alpha (simulated): done",
                         "Start host alpha (simulated): done",
+                        "Check that alpha starts containers: done",
                         "Wait until alpha is back in the swarm: done",
                         "Have alpha take tasks: done",
                         "Drain bravo: done");

@@ -198,6 +198,8 @@ public final class EngineType implements ResourceType {
                 ConfigureEngine.class,
                 "ConfigureDrainedEngine",
                 ConfigureDrainedEngine.class,
+                "CheckContainerStart",
+                CheckContainerStart.class,
                 "PreloadImages",
                 PreloadImages.class,
                 "PatchSystem",

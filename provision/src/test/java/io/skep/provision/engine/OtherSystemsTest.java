@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,22 @@ class OtherSystemsTest {
             this.rest = rest;
         }
 
+        /** Where a recording that is older than these two commands lacks them. Empty this once the system is recorded again. */
+        Map<Integer, Command> written() {
+            return switch (this) {
+                case UBUNTU -> commandsAt(List.of(10, 12, 50, 52, 105), List.of(19, 65, 80, 94, 113));
+                case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
+                case ROCKY, FEDORA, AMAZON, SUSE, ARCH, FLATCAR -> Map.of();
+            };
+        }
+
+        private static Map<Integer, Command> commandsAt(List<Integer> setups, List<Integer> checks) {
+            Map<Integer, Command> commands = new TreeMap<>();
+            setups.forEach(position -> commands.put(position, HostSetup.COMMAND));
+            checks.forEach(position -> commands.put(position, ContainerCheck.COMMAND));
+            return commands;
+        }
+
         Path transcript() {
             return HOME.resolve("provision/src/test/resources/transcripts/" + system + ".txt");
         }
@@ -70,11 +87,12 @@ class OtherSystemsTest {
     @EnumSource
     void all_is_sent_as_it_was_recorded(Played played) throws Exception {
         String recorded = Files.readString(played.transcript());
-        Transcript host = Transcript.playing(recorded);
+        Transcript host = Transcript.playing(recorded, played.written());
 
         live(played, host);
 
         assertThat(host.text().length()).as("how much of it was played").isEqualTo(recorded.length());
+        assertThat(host.unsent()).as("written commands that were not sent").isEmpty();
     }
 
     @Tag("slow")

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Kind {@code node}: the membership of {@code host.X} in the swarm is {@code node.X}. Its identity is the node id. */
 public final class NodeType implements ResourceType {
@@ -76,6 +77,13 @@ public final class NodeType implements ResourceType {
                             new Type.ListOf(new Type.Text(), false),
                             "Labels on the node that the topology does not set."))
             .withAttributes(BLOCK.attributes());
+
+    private final Function<Address, List<Step>> engineChecks;
+
+    /** @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them */
+    public NodeType(Function<Address, List<Step>> engineChecks) {
+        this.engineChecks = engineChecks;
+    }
 
     /**
      * The node that a host's block {@code swarm} asks for.
@@ -168,7 +176,7 @@ public final class NodeType implements ResourceType {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) ->
                 new NodeJoin(address, after, planned).steps();
-            case Change.Update update -> new NodeUpdate(update, planned).steps();
+            case Change.Update update -> new NodeUpdate(update, planned).steps(engineChecks.apply(update.address()));
             case Change.Replace replace -> {
                 List<Step> steps = new ArrayList<>(removed(replace.address(), replace.before(), planned));
                 steps.addAll(new NodeJoin(replace.address(), replace.after(), planned).anew());
