@@ -2,7 +2,7 @@ package io.skep.cli.init;
 
 import io.skep.cli.init.Inventory.Setting;
 import io.skep.plans.failure.UserError;
-import io.skep.plans.text.data.YamlInput;
+import io.skep.plans.hcl.data.YamlInput;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;

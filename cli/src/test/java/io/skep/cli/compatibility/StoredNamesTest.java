@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.skep.cli.Rooms;
-import io.skep.plans.apply.Step;
-import io.skep.plans.plan.Plan;
+import io.skep.cli.components.Components;
+import io.skep.plans.core.format.StoredTypeNames;
+import io.skep.plans.core.keys.KeyBundle;
+import io.skep.plans.core.model.Change;
+import io.skep.plans.core.model.Step;
+import io.skep.plans.core.plan.Plan;
+import io.skep.plans.core.state.JournalEntry;
+import io.skep.plans.core.state.LockRecord;
+import io.skep.plans.core.state.State;
+import io.skep.plans.core.store.JournalCodec;
 import io.skep.plans.resource.Address;
-import io.skep.plans.resource.Change;
-import io.skep.plans.state.JournalEntry;
-import io.skep.plans.state.LockRecord;
-import io.skep.plans.state.State;
-import io.skep.plans.state.form.JournalLines;
-import io.skep.plans.state.form.StoredTypeNames;
-import io.skep.plans.state.keys.KeyBundle;
 import io.skep.plans.text.value.Value;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -56,7 +56,7 @@ class StoredNamesTest {
         SortedMap<String, Class<?>> roots = namedTypes();
         roots.put("<state>", State.class);
         roots.put("<plan>", Plan.class);
-        roots.put("<journal>", JournalLines.Line.class);
+        roots.put("<journal>", JournalCodec.Line.class);
         roots.put("<lock>", LockRecord.class);
         roots.put("<keys>", KeyBundle.class);
         List<String> lines = new ArrayList<>();
@@ -73,7 +73,7 @@ class StoredNamesTest {
 
     private static SortedMap<String, Class<?>> namedTypes() {
         SortedMap<String, Class<?>> types = new TreeMap<>(StoredTypeNames.BUILT_IN);
-        types.putAll(Rooms.real().types().acts());
+        types.putAll(Components.real().types().acts());
         return types;
     }
 

@@ -3,13 +3,13 @@ package io.skep.cli.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.skep.cli.simulated.SimulatedSkep.Left;
+import io.skep.plans.core.encryption.Passphrase;
+import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.fake.FakePace;
 import io.skep.plans.simulated.Fate;
-import io.skep.plans.state.form.Sha256;
-import io.skep.plans.state.seal.Passphrase;
-import io.skep.plans.state.seal.Sealing;
-import io.skep.swarm.disaster.BackupFacts;
-import io.skep.swarm.disaster.BackupFile;
+import io.skep.swarm.recovery.BackupFile;
+import io.skep.swarm.recovery.BackupMetadata;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -89,7 +89,7 @@ class SimulatedBackupTest {
             tar.write(new byte[1024]);
         }
         byte[] archive = bytes.toByteArray();
-        BackupFacts facts = new BackupFacts(
+        BackupMetadata facts = new BackupMetadata(
                 "shop",
                 lineage,
                 cluster,
@@ -103,6 +103,6 @@ class SimulatedBackupTest {
                 List.of("alpha (manager)"),
                 Sha256.hex(archive),
                 archive.length);
-        new BackupFile(facts, archive).write(folder.resolve("swarm.backup"), Sealing.with(new Passphrase(PASSPHRASE)));
+        new BackupFile(facts, archive).write(folder.resolve("swarm.backup"), StateEncryption.with(new Passphrase(PASSPHRASE)));
     }
 }

@@ -1,7 +1,7 @@
 package io.skep.drivers.openstack;
 
 import io.skep.plans.failure.UserError;
-import io.skep.plans.text.data.YamlInput;
+import io.skep.plans.hcl.data.YamlInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

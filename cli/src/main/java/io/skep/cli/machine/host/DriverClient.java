@@ -2,8 +2,8 @@ package io.skep.cli.machine.host;
 
 import static io.skep.cli.machine.host.DriverMapping.BLOCK;
 
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -42,7 +42,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         }
     }
 
-    <T> T query(Machine machine, Query<T> query) {
+    <T> T query(MachineConfig machine, Query<T> query) {
         Ownership owner = new Ownership("machine", machine.lineage());
         Path directory = context.store().folder(machine.name());
         // docker-machine prints no driver progress for hosts that it only registers.
@@ -57,14 +57,14 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         return orFail("", () -> query.run(site, tag));
     }
 
-    void run(Machine machine, Action action) {
+    void run(MachineConfig machine, Action action) {
         query(machine, (site, tag) -> {
             action.run(site, tag);
             return machine;
         });
     }
 
-    Found find(Machine machine) {
+    Found find(MachineConfig machine) {
         return query(machine, mapping.driver(machine)::find)
                 .orElseThrow(() -> MachineError.failed("machine does not exist"));
     }
@@ -75,7 +75,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     @Override
-    public MachineState state(Machine machine) {
+    public MachineState state(MachineConfig machine) {
         Driver driver = mapping.driver(machine);
         if (driver instanceof StatusReporter reporter) {
             return query(machine, reporter::state);
@@ -89,7 +89,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     @Override
-    public String address(Machine machine) {
+    public String address(MachineConfig machine) {
         if (mapping.driver(machine) instanceof StatusReporter reporter) {
             return query(machine, reporter::address);
         }
@@ -102,7 +102,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     @Override
-    public String url(Machine machine) {
+    public String url(MachineConfig machine) {
         if (mapping.driver(machine) instanceof StatusReporter reporter) {
             return query(machine, reporter::engineUrl);
         }
@@ -115,7 +115,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
     }
 
     @Override
-    public MachineAccess access(Machine machine) {
+    public MachineAccess access(MachineConfig machine) {
         if (mapping.driver(machine) instanceof StatusReporter reporter) {
             return query(machine, reporter::access);
         }

@@ -1,9 +1,8 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.commandline.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.plans.remote.Endpoint;
@@ -22,19 +21,19 @@ public interface DriverMapping extends AutoCloseable {
     String BLOCK = "Driver";
 
     /** The driver's flags of {@code create}. */
-    List<Flag> flags();
+    List<MachineFlag> flags();
 
-    /** Writes the flag values into a new machine's config. Fails with {@link MachineError} if one is missing or invalid. */
-    void configure(Machine machine, Typed flags);
+    /** Writes the flag values into a new machine's config. Fails with {@link io.skep.cli.machine.args.MachineError} if one is missing or invalid. */
+    void configure(MachineConfig machine, ParsedArguments flags);
 
     /** The driver that manages the machine. */
-    Driver driver(Machine machine);
+    Driver driver(MachineConfig machine);
 
     /** The machine's config as settings of that driver. */
-    Entries settings(Machine machine);
+    Entries settings(MachineConfig machine);
 
     /** Copies settings that were changed outside skep into the config, so that starting the machine does not undo them. */
-    default void refresh(Machine machine, Entries actual) {}
+    default void refresh(MachineConfig machine, Entries actual) {}
 
     /** The SSH endpoint to store for a running host. */
     default Endpoint endpoint(Found host) {
@@ -42,12 +41,12 @@ public interface DriverMapping extends AutoCloseable {
     }
 
     /** The reasons why the pre-create check fails. */
-    default List<String> problems(Machine machine) {
+    default List<String> problems(MachineConfig machine) {
         return driver(machine).problems(settings(machine));
     }
 
     /** Copies files that the flags name into the new machine's directory. */
-    default void importFiles(Machine machine) {}
+    default void importFiles(MachineConfig machine) {}
 
     /** Whether machines have SSH access, without which they are not provisioned. */
     default boolean hasSsh() {

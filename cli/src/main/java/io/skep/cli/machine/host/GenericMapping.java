@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.commandline.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.generic.GenericDriver;
 import io.skep.plans.text.value.Value.Entries;
@@ -23,19 +23,19 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     private static final Driver DRIVER = new GenericDriver();
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return List.of(
-                Flag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
+                MachineFlag.number("generic-engine-port", MachineAccess.ENGINE, "Docker engine port")
                         .orVariable("GENERIC_ENGINE_PORT"),
-                Flag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
-                Flag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
-                Flag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
+                MachineFlag.text("generic-ip-address", "", "IP Address of machine").orVariable("GENERIC_IP_ADDRESS"),
+                MachineFlag.text("generic-ssh-user", "root", "SSH user").orVariable("GENERIC_SSH_USER"),
+                MachineFlag.text("generic-ssh-key", "", "SSH private key path (if not provided, default SSH key will be used)")
                         .orVariable("GENERIC_SSH_KEY"),
-                Flag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
+                MachineFlag.number("generic-ssh-port", SSH, "SSH port").orVariable("GENERIC_SSH_PORT"));
     }
 
     @Override
-    public void configure(Machine machine, Typed flags) {
+    public void configure(MachineConfig machine, ParsedArguments flags) {
         if (flags.text("generic-ip-address").isEmpty()) {
             throw MachineError.failed(
                     "Error setting machine configuration from flags provided: generic driver requires the"
@@ -49,12 +49,12 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public Driver driver(Machine machine) {
+    public Driver driver(MachineConfig machine) {
         return DRIVER;
     }
 
     @Override
-    public Entries settings(Machine machine) {
+    public Entries settings(MachineConfig machine) {
         return Entries.of(Map.of(
                 "address", Values.text(machine.text(BLOCK, "IPAddress")),
                 "port", Values.number(machine.number(BLOCK, "SSHPort")),
@@ -62,7 +62,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public List<String> problems(Machine machine) {
+    public List<String> problems(MachineConfig machine) {
         String key = machine.text(BLOCK, "SSHKey");
         return key.isEmpty() || Files.exists(Path.of(key))
                 ? List.of()
@@ -70,7 +70,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public void importFiles(Machine machine) {
+    public void importFiles(MachineConfig machine) {
         String key = machine.text(BLOCK, "SSHKey");
         context.out()
                 .println("(" + machine.name() + ") "
@@ -95,7 +95,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
                 .findFirst();
     }
 
-    private Path importKey(Machine machine, String key) {
+    private Path importKey(MachineConfig machine, String key) {
         String name = String.valueOf(Path.of(key).getFileName());
         // The docker client's TLS files go into the same directory and would overwrite a key of the same name.
         boolean reserved = List.of("ca.pem", "cert.pem", "key.pem").contains(name);

@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.command.Surroundings;
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.context.CommandContext;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.cli.machine.store.MachineStore;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -16,12 +16,12 @@ public interface MachineContext {
     String program();
 
     /** The flags before the command name. */
-    Typed globals();
+    ParsedArguments globals();
 
     /** The flags that the command has with every driver. */
-    List<Flag> commandFlags();
+    List<MachineFlag> commandFlags();
 
-    Surroundings around();
+    CommandContext around();
 
     /** The directory of the topology whose hosts are listed along with the store's machines, if any. */
     Optional<Path> topology();
@@ -58,7 +58,7 @@ public interface MachineContext {
     }
 
     /** Like {@link #certificate(String, String)}, but prefers the path that the machine was created with. */
-    default Path certificate(Machine machine, String flag, String file) {
+    default Path certificate(MachineConfig machine, String flag, String file) {
         String field = switch (flag) {
             case "tls-ca-cert" -> "CaCertPath";
             case "tls-ca-key" -> "CaPrivateKeyPath";

@@ -1,8 +1,7 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.command.TopologyHost;
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugins;
 import java.io.IOException;
 import java.net.URI;
@@ -40,39 +39,39 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** Whom to ask about a machine. */
-    public MachineLook of(Machine machine) {
+    public MachineLook of(MachineConfig machine) {
         return context.topology()
-                .filter(_ -> TopologyHost.is(machine))
-                .<MachineLook>map(topology -> new TopologyHost(topology, context.around()))
+                .filter(_ -> TopologyMachines.is(machine))
+                .<MachineLook>map(topology -> new TopologyMachines(topology, context.around()))
                 .orElseGet(() -> new DriverClient(context, mapping(machine)));
     }
 
     /** Returns the operations that change a machine of the store. */
-    public MachineLifecycle lifecycle(Machine machine) {
+    public MachineLifecycle lifecycle(MachineConfig machine) {
         return new MachineLifecycle(context, mapping(machine), machine);
     }
 
     /** A machine that a plugin created stays with that plugin, even if skep has a driver of the same name. */
-    private DriverMapping mapping(Machine machine) {
+    private DriverMapping mapping(MachineConfig machine) {
         return machine.hasLineage() ? named(machine.driverName()) : asInDockerMachine(machine.driverName());
     }
 
     /** The folder in which the docker client finds what it needs for a machine's engine. */
-    public Path certificates(Machine machine) {
+    public Path certificates(MachineConfig machine) {
         return of(machine).certificates(machine).orElseGet(() -> context.store().folder(machine.name()));
     }
 
     /** How the engine of a machine is asked at an address. */
-    public EngineClient client(Machine machine, String url) {
+    public TlsEngineClient client(MachineConfig machine, String url) {
         String engine = URI.create(url).getAuthority();
         Optional<Path> own = of(machine).certificates(machine);
         return own.isPresent()
-                ? new EngineClient(
+                ? new TlsEngineClient(
                         engine,
                         own.get().resolve("ca.pem"),
                         own.get().resolve("cert.pem"),
                         own.get().resolve("key.pem"))
-                : new EngineClient(
+                : new TlsEngineClient(
                         engine,
                         context.certificate(machine, "tls-ca-cert", "ca.pem"),
                         context.certificate(machine, "tls-client-cert", "cert.pem"),
@@ -80,7 +79,7 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** The version of a machine's engine; fails where it does not answer. */
-    public String version(Machine machine, String url) throws InterruptedException {
+    public String version(MachineConfig machine, String url) throws InterruptedException {
         try {
             return client(machine, url).version();
         } catch (IOException | IllegalArgumentException | NullPointerException away) {
@@ -91,9 +90,9 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** Where the engine listens, once the certificates of both sides are seen to count. */
-    public String checkedUrl(Machine machine, boolean swarm) {
+    public String checkedUrl(MachineConfig machine, boolean swarm) {
         String own = of(machine).url(machine);
-        String url = swarm ? LegacySwarm.url(machine, own) : own;
+        String url = swarm ? LegacySwarmOptions.url(machine, own) : own;
         Optional<String> wrong = trouble(machine, url);
         if (wrong.isEmpty()) {
             return url;
@@ -109,7 +108,7 @@ public record MachineDrivers(MachineContext context) {
     }
 
     /** Why nobody is let in there; empty where one is. */
-    private Optional<String> trouble(Machine machine, String url) {
+    private Optional<String> trouble(MachineConfig machine, String url) {
         try {
             if (URI.create(url).getPort() < 0) {
                 return Optional.of("missing port in address");

@@ -2,12 +2,12 @@ package io.skep.cli.machine.host;
 
 import static io.skep.cli.machine.host.DriverMapping.BLOCK;
 
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
-import io.skep.drivers.Powered;
-import io.skep.drivers.Powered.Power;
+import io.skep.drivers.PowerControl;
+import io.skep.drivers.PowerControl.Power;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import java.net.URI;
@@ -23,11 +23,11 @@ public final class MachineLifecycle {
 
     private final MachineContext context;
     private final DriverMapping mapping;
-    private final Machine machine;
+    private final MachineConfig machine;
     private final Driver driver;
     private final DriverClient client;
 
-    public MachineLifecycle(MachineContext context, DriverMapping mapping, Machine machine) {
+    public MachineLifecycle(MachineContext context, DriverMapping mapping, MachineConfig machine) {
         this.context = context;
         this.mapping = mapping;
         this.machine = machine;
@@ -66,7 +66,7 @@ public final class MachineLifecycle {
         machine.put(ssh.port(), BLOCK, "SSHPort");
         machine.put(ssh.credentials().key().map(Path::toString).orElse(""), BLOCK, "SSHKeyPath");
         if (ssh.trust() instanceof HostTrust.PublicKey(String line)) {
-            new HostKey(context, machine).know(client.access(machine), line);
+            new MachineHostKey(context, machine).know(client.access(machine), line);
         }
         context.store().save(machine);
     }
@@ -77,7 +77,7 @@ public final class MachineLifecycle {
 
     /** Starts a stopped machine and waits until its engine listens. */
     public void start() throws InterruptedException {
-        if (machine.hasLineage() && driver instanceof Powered) {
+        if (machine.hasLineage() && driver instanceof PowerControl) {
             // Driver.create starts a stopped host too, and returns its endpoint, which may have changed.
             create();
         } else {
@@ -99,7 +99,7 @@ public final class MachineLifecycle {
         if (driver instanceof Restartable restartable) {
             client.run(machine, restartable::restart);
             awaitEngine();
-        } else if (driver instanceof Powered) {
+        } else if (driver instanceof PowerControl) {
             if (state() == MachineState.RUNNING) {
                 stop();
             }
@@ -117,7 +117,7 @@ public final class MachineLifecycle {
     }
 
     private void power(Power wanted, String verb, String participle) {
-        if (!(driver instanceof Powered powered)
+        if (!(driver instanceof PowerControl powered)
                 || !powered.powers(mapping.settings(machine)).contains(wanted)) {
             throw unsupported(verb, participle);
         }
@@ -133,7 +133,7 @@ public final class MachineLifecycle {
 
     /** Checks the port only: {@code env} reports a certificate that does not match a new address. */
     private void awaitEngine() throws InterruptedException {
-        new HostKey(context, machine).follow(client.access(machine));
+        new MachineHostKey(context, machine).follow(client.access(machine));
         URI engine = URI.create(client.url(machine));
         await(
                 () -> OpenPort.answers(engine.getHost(), engine.getPort()),
@@ -142,7 +142,7 @@ public final class MachineLifecycle {
     }
 
     private void rebootOverSsh() throws InterruptedException {
-        new Provisioning(context, machine).reboot();
+        new MachineProvisioner(context, machine).reboot();
         // The host keeps answering for a moment before it goes down.
         Thread.sleep(POLL_INTERVAL.multipliedBy(3));
         await(

@@ -1,9 +1,9 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.commandline.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
@@ -17,12 +17,12 @@ import java.util.Optional;
 /** The driver {@code none}: an engine that is managed elsewhere and known only by its URL. */
 final class NoneMapping implements DriverMapping {
     @Override
-    public List<Flag> flags() {
-        return List.of(Flag.text("url", "", "URL of host when no driver is selected"));
+    public List<MachineFlag> flags() {
+        return List.of(MachineFlag.text("url", "", "URL of host when no driver is selected"));
     }
 
     @Override
-    public void configure(Machine machine, Typed flags) {
+    public void configure(MachineConfig machine, ParsedArguments flags) {
         String url = flags.text("url");
         if (url.isEmpty()) {
             throw MachineError.failed(
@@ -33,12 +33,12 @@ final class NoneMapping implements DriverMapping {
     }
 
     @Override
-    public Driver driver(Machine machine) {
+    public Driver driver(MachineConfig machine) {
         return new EngineUrlDriver(machine.text(BLOCK, "URL"), machine.text(BLOCK, "IPAddress"));
     }
 
     @Override
-    public Entries settings(Machine machine) {
+    public Entries settings(MachineConfig machine) {
         return Entries.NONE;
     }
 

@@ -1,13 +1,13 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.Typed;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.machine.Plugin;
 import io.skep.drivers.machine.PluginFlag;
 import io.skep.drivers.machine.Plugins;
-import io.skep.drivers.machine.gob.Named;
+import io.skep.drivers.machine.gob.GobInterfaceValue;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Value.Numeric;
@@ -33,7 +33,7 @@ final class PluginMapping implements DriverMapping {
     }
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return DriverClient.orFail("", () -> {
             try (Plugin plugin = plugins.start(name, context.err()::println)) {
                 return plugin.flags().stream().map(PluginMapping::toFlag).toList();
@@ -42,7 +42,7 @@ final class PluginMapping implements DriverMapping {
     }
 
     @Override
-    public void configure(Machine machine, Typed flags) {
+    public void configure(MachineConfig machine, ParsedArguments flags) {
         String config = DriverClient.orFail("Error setting machine configuration from flags provided: ", () -> {
             StoredPluginDriver driver = driver(machine);
             Plugin plugin = driver.launch(context.out());
@@ -54,13 +54,13 @@ final class PluginMapping implements DriverMapping {
     }
 
     @Override
-    public StoredPluginDriver driver(Machine machine) {
+    public StoredPluginDriver driver(MachineConfig machine) {
         return new StoredPluginDriver(context, plugins, machine, configured);
     }
 
     /** A plugin reads its own block of {@code config.json}, which skep does not interpret. */
     @Override
-    public Entries settings(Machine machine) {
+    public Entries settings(MachineConfig machine) {
         return Entries.NONE;
     }
 
@@ -70,28 +70,28 @@ final class PluginMapping implements DriverMapping {
         configured = Optional.empty();
     }
 
-    private static Flag toFlag(PluginFlag flag) {
+    private static MachineFlag toFlag(PluginFlag flag) {
         String preset = switch (flag.usual()) {
             case Text(String text) -> text;
             case Numeric number -> number.plain();
             default -> "";
         };
-        return new Flag(flag.name(), "", kind(flag.kind()), preset, String.join(", $", flag.variables()), flag.usage());
+        return new MachineFlag(flag.name(), "", kind(flag.kind()), preset, String.join(", $", flag.variables()), flag.usage());
     }
 
-    private static Flag.Kind kind(PluginFlag.Kind kind) {
+    private static MachineFlag.Kind kind(PluginFlag.Kind kind) {
         return switch (kind) {
-            case TEXT -> Flag.Kind.TEXT;
-            case WHOLE -> Flag.Kind.NUMBER;
-            case TRUTH -> Flag.Kind.TRUTH;
-            case TEXTS -> Flag.Kind.LIST;
+            case TEXT -> MachineFlag.Kind.TEXT;
+            case WHOLE -> MachineFlag.Kind.NUMBER;
+            case TRUTH -> MachineFlag.Kind.TRUTH;
+            case TEXTS -> MachineFlag.Kind.LIST;
         };
     }
 
     /** What docker-machine sends to a plugin: the values of the flags that all drivers share, and of the plugin's own. */
-    private Entries options(Typed typed, List<PluginFlag> own) {
+    private Entries options(ParsedArguments typed, List<PluginFlag> own) {
         Entries options = Entries.NONE;
-        for (Flag flag : context.commandFlags()) {
+        for (MachineFlag flag : context.commandFlags()) {
             options = options.with(flag.name(), value(typed, flag).toEntries());
         }
         for (PluginFlag flag : own) {
@@ -101,17 +101,17 @@ final class PluginMapping implements DriverMapping {
         return options;
     }
 
-    private static Named value(Typed typed, Flag flag) {
+    private static GobInterfaceValue value(ParsedArguments typed, MachineFlag flag) {
         return switch (flag.kind()) {
-            case TEXT -> new Named("string", Values.text(typed.text(flag.name())));
-            case NUMBER -> new Named("int", Values.number(typed.number(flag.name())));
-            case TRUTH -> new Named("bool", Values.bool(typed.truth(flag.name())));
-            case LIST -> new Named("[]string", Values.texts(typed.list(flag.name())));
+            case TEXT -> new GobInterfaceValue("string", Values.text(typed.text(flag.name())));
+            case NUMBER -> new GobInterfaceValue("int", Values.number(typed.number(flag.name())));
+            case TRUTH -> new GobInterfaceValue("bool", Values.bool(typed.truth(flag.name())));
+            case LIST -> new GobInterfaceValue("[]string", Values.texts(typed.list(flag.name())));
         };
     }
 
     /** The value from the command line, else from the environment, else the default. */
-    private static Value value(Typed typed, PluginFlag flag, Map<String, String> environment) {
+    private static Value value(ParsedArguments typed, PluginFlag flag, Map<String, String> environment) {
         List<String> given = typed.given(flag.name());
         if (given.isEmpty()) {
             return flag.from(environment).orElse(flag.usual());

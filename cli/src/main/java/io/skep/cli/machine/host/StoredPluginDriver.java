@@ -3,21 +3,21 @@ package io.skep.cli.machine.host;
 import static io.skep.cli.machine.host.DriverMapping.BLOCK;
 
 import io.skep.cli.machine.store.GoJson;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
 import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
-import io.skep.drivers.Powered;
+import io.skep.drivers.PowerControl;
 import io.skep.drivers.Site;
 import io.skep.drivers.machine.Plugin;
 import io.skep.drivers.machine.Plugin.Login;
 import io.skep.drivers.machine.Plugins;
+import io.skep.plans.hcl.codec.JsonEncoder;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.schema.Schema;
-import io.skep.plans.text.eval.function.JsonReading;
-import io.skep.plans.text.eval.function.JsonText;
+import io.skep.plans.text.eval.function.JsonDecoder;
 import io.skep.plans.text.value.Value.Entries;
 import java.io.PrintWriter;
 import java.net.URI;
@@ -36,8 +36,8 @@ import java.util.TreeMap;
  *
  * @param configured the process that was configured for this machine, if the machine is new
  */
-record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machine, Optional<Plugin> configured)
-        implements Driver, Powered, Restartable, StatusReporter {
+record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig machine, Optional<Plugin> configured)
+        implements Driver, PowerControl, Restartable, StatusReporter {
     private static final String PENDING = "Making";
     private static final String OPTIONS = "Options";
     private static final String PROCESS = "Process";
@@ -83,7 +83,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machi
             Login login = plugin.login();
             Optional<Path> key =
                     Optional.of(login.key()).filter(path -> !path.isEmpty()).map(Path::of);
-            HostTrust trust = new HostTrust.KnownHosts(new HostKey(context, machine).file());
+            HostTrust trust = new HostTrust.KnownHosts(new MachineHostKey(context, machine).file());
             endpoint = Optional.of(new Endpoint(login.address(), login.port(), login.user(), key, trust));
         }
         return new Found(machine.name(), endpoint.isPresent() && !pending(), endpoint, Optional.empty(), Entries.NONE);
@@ -99,10 +99,10 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machi
             return DriverClient.orFail(CREATE_FAILED, () -> createWith(configured.get()));
         }
         destroy(site, tag);
-        new HostKey(context, machine).forget();
+        new MachineHostKey(context, machine).forget();
         return DriverClient.orFail(CREATE_FAILED, () -> {
             try (Plugin plugin = launch(context.out())) {
-                configure(plugin, (Entries) JsonReading.value(machine.text(PENDING, OPTIONS)));
+                configure(plugin, (Entries) JsonDecoder.value(machine.text(PENDING, OPTIONS)));
                 plugin.check();
                 return createWith(plugin);
             }
@@ -117,11 +117,11 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machi
                 "StorePath",
                 context.store().root().toString())));
         plugin.configure(options);
-        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonText.of(options), PROCESS, "")));
+        machine.replace(PENDING, new TreeMap<>(Map.of(OPTIONS, JsonEncoder.of(options), PROCESS, "")));
     }
 
     private Found createWith(Plugin plugin) throws RemoteException, InterruptedException {
-        machine.put(JsonText.of(plugin.process()), PENDING, PROCESS);
+        machine.put(JsonEncoder.of(plugin.process()), PENDING, PROCESS);
         save(plugin.config());
         plugin.createOrRemove(this::save, this::markRemoved);
         machine.replace(PENDING, null);
@@ -138,7 +138,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, Machine machi
         }
         if (pending()) {
             // Only the process that an interrupted run left behind may know what the cloud created.
-            plugins.ended((Entries) JsonReading.value(machine.text(PENDING, PROCESS)))
+            plugins.ended((Entries) JsonDecoder.value(machine.text(PENDING, PROCESS)))
                     .ifPresentOrElse(this::save, this::warnOfOrphan);
         }
         try (Plugin plugin = load()) {

@@ -1,12 +1,12 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.commandline.Flag;
-import io.skep.cli.machine.commandline.MachineError;
-import io.skep.cli.machine.commandline.Typed;
-import io.skep.cli.machine.store.Machine;
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
 import io.skep.drivers.Driver;
-import io.skep.drivers.Drivers;
 import io.skep.drivers.Found;
+import io.skep.drivers.registry.Drivers;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -20,25 +20,25 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     static final String NAME = "virtualbox";
     private static final String UNUSED = "Accepted and not used";
 
-    private static final List<Flag> ALL = Stream.of(
+    private static final List<MachineFlag> ALL = Stream.of(
                     Stream.of(
-                            Flag.number(
+                            MachineFlag.number(
                                             "virtualbox-cpu-count",
                                             1,
                                             "number of CPUs for the machine (-1 to use all there are)")
                                     .orVariable("VIRTUALBOX_CPU_COUNT"),
-                            Flag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
+                            MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
                                     .orVariable("VIRTUALBOX_MEMORY_SIZE"),
-                            Flag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
+                            MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
                                     .orVariable("VIRTUALBOX_DISK_SIZE"),
-                            Flag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
+                            MachineFlag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
                                     .orVariable("VIRTUALBOX_IMAGE"),
-                            Flag.text(
+                            MachineFlag.text(
                                             "virtualbox-share-folder",
                                             "",
                                             "A folder to share, as dir:name; it is mounted at /name")
                                     .orVariable("VIRTUALBOX_SHARE_FOLDER"),
-                            Flag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
+                            MachineFlag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -47,19 +47,19 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                                     "hostonly-nicpromisc",
                                     "nat-nictype",
                                     "ui-type")
-                            .map(name -> Flag.text("virtualbox-" + name, "", UNUSED)),
+                            .map(name -> MachineFlag.text("virtualbox-" + name, "", UNUSED)),
                     Stream.of("host-dns-resolver", "hostonly-no-dhcp", "no-dns-proxy", "no-vtx-check")
-                            .map(name -> Flag.truth("virtualbox-" + name, UNUSED)))
+                            .map(name -> MachineFlag.truth("virtualbox-" + name, UNUSED)))
             .flatMap(flags -> flags)
             .toList();
 
     @Override
-    public List<Flag> flags() {
+    public List<MachineFlag> flags() {
         return ALL;
     }
 
     @Override
-    public void configure(Machine machine, Typed typed) {
+    public void configure(MachineConfig machine, ParsedArguments typed) {
         ALL.stream()
                 .filter(flag ->
                         flag.usage().equals(UNUSED) && !typed.given(flag.name()).isEmpty())
@@ -88,13 +88,13 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public Driver driver(Machine machine) {
+    public Driver driver(MachineConfig machine) {
         return Drivers.named(NAME);
     }
 
     /** Users of docker-machine resize machines in VirtualBox itself. */
     @Override
-    public void refresh(Machine machine, Entries actual) {
+    public void refresh(MachineConfig machine, Entries actual) {
         Values.longOf(actual, "cpus").ifPresent(cpus -> machine.put(cpus, BLOCK, "CPU"));
         Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
     }
@@ -112,7 +112,7 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     }
 
     @Override
-    public Entries settings(Machine machine) {
+    public Entries settings(MachineConfig machine) {
         Entries settings = Entries.of(Map.of(
                 "host_only",
                 Values.bool(true),

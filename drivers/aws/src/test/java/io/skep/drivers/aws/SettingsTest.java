@@ -2,7 +2,7 @@ package io.skep.drivers.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.skep.plans.text.net.Cidr;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;

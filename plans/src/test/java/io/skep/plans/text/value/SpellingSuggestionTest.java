@@ -14,17 +14,17 @@ class SpellingSuggestionTest {
     @ParameterizedTest
     @CsvSource({"pln, plan", "plna, plan", "aply, apply", "destory, destroy", "vresion, version", "shwo, show"})
     void a_slip_of_the_fingers_is_understood(String typed, String meant) {
-        assertThat(Spelling.closest(typed, COMMANDS)).contains(meant);
+        assertThat(NameSuggester.closest(typed, COMMANDS)).contains(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"teardown", "x", "", "up"})
     void an_unrelated_word_suggests_nothing(String typed) {
-        assertThat(Spelling.closest(typed, COMMANDS)).isEmpty();
+        assertThat(NameSuggester.closest(typed, COMMANDS)).isEmpty();
     }
 
     @Test
     void the_nearest_of_several_is_taken() {
-        assertThat(Spelling.closest("plans", List.of("place", "plan"))).contains("plan");
+        assertThat(NameSuggester.closest("plans", List.of("place", "plan"))).contains("plan");
     }
 }

@@ -1,9 +1,9 @@
 package io.skep.plans.text.eval.function;
 
-import static io.skep.plans.text.eval.function.Kind.TEXT;
-import static io.skep.plans.text.eval.function.Kind.WHOLE;
+import static io.skep.plans.text.eval.function.ParameterType.TEXT;
+import static io.skep.plans.text.eval.function.ParameterType.WHOLE;
 
-import io.skep.plans.text.net.Cidr;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Text;
 import java.math.BigInteger;
@@ -38,27 +38,27 @@ final class NetworkFunctions {
 
     private NetworkFunctions() {}
 
-    private static Cidr prefix(Arguments with) {
+    private static Cidr prefix(FunctionArguments with) {
         String text = with.text(0);
         return Cidr.parse(text)
                 .filter(block -> block.isIpv6()
                         || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
-                .orElseThrow(() -> Arguments.wrong(0, "This is not a network prefix such as \"10.0.0.0/16\"."));
+                .orElseThrow(() -> FunctionArguments.wrong(0, "This is not a network prefix such as \"10.0.0.0/16\"."));
     }
 
-    private static String host(Arguments with, Cidr prefix, BigInteger number) {
+    private static String host(FunctionArguments with, Cidr prefix, BigInteger number) {
         BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
-            throw Arguments.wrong(1, "The prefix " + with.text(0) + " has no host " + number + ".");
+            throw FunctionArguments.wrong(1, "The prefix " + with.text(0) + " has no host " + number + ".");
         }
         return prefix.address(offset);
     }
 
-    private static Value mask(Arguments with) {
+    private static Value mask(FunctionArguments with) {
         Cidr prefix = prefix(with);
         if (prefix.isIpv6()) {
-            throw Arguments.wrong(0, "Only IPv4 has network masks.");
+            throw FunctionArguments.wrong(0, "Only IPv4 has network masks.");
         }
         BigInteger ones = BigInteger.ONE.shiftLeft(prefix.bits()).subtract(BigInteger.ONE);
         return new Text(new Cidr(ones, prefix.bits(), prefix.prefixLength()).address(BigInteger.ZERO));
@@ -67,18 +67,18 @@ final class NetworkFunctions {
     private static Cidr subnet(Cidr prefix, int moreBits, BigInteger number) {
         int free = prefix.hostBits() - moreBits;
         if (moreBits < 0 || free < 0) {
-            throw Arguments.wrong(
+            throw FunctionArguments.wrong(
                     1,
                     "The prefix " + prefix.toCompressedString() + " cannot be made longer by " + moreBits + " bits.");
         }
         if (number.signum() < 0 || number.bitLength() > moreBits) {
-            throw Arguments.wrong(2, "With " + moreBits + " more bits there is no network " + number + ".");
+            throw FunctionArguments.wrong(2, "With " + moreBits + " more bits there is no network " + number + ".");
         }
         BigInteger network = prefix.network().add(number.shiftLeft(free));
         return new Cidr(network, prefix.bits(), prefix.prefixLength() + moreBits);
     }
 
-    private static Value subnets(Arguments with) {
+    private static Value subnets(FunctionArguments with) {
         Cidr prefix = prefix(with);
         BigInteger end = prefix.end();
         BigInteger next = prefix.network();
@@ -86,14 +86,14 @@ final class NetworkFunctions {
         for (int index = 1; index < with.count(); index++) {
             int free = prefix.hostBits() - with.whole(index);
             if (free < 0 || with.whole(index) < 1) {
-                throw Arguments.wrong(
+                throw FunctionArguments.wrong(
                         index, "The prefix " + prefix.toCompressedString() + " cannot be made longer by that.");
             }
             BigInteger size = BigInteger.ONE.shiftLeft(free);
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw Arguments.wrong(index, "There is no room left in " + prefix.toCompressedString() + ".");
+                throw FunctionArguments.wrong(index, "There is no room left in " + prefix.toCompressedString() + ".");
             }
             subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - free).toCompressedString()));
             next = network.add(size);

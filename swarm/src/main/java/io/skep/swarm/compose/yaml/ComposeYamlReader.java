@@ -1,0 +1,190 @@
+package io.skep.swarm.compose.yaml;
+
+import io.skep.plans.hcl.data.CodePoints;
+import io.skep.plans.hcl.data.YamlComposer;
+import io.skep.plans.hcl.diagnostic.Diagnostics;
+import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.SourceRange;
+import io.skep.swarm.compose.yaml.YamlNode.Entry;
+import io.skep.swarm.compose.yaml.YamlNode.Items;
+import io.skep.swarm.compose.yaml.YamlNode.Kind;
+import io.skep.swarm.compose.yaml.YamlNode.Mapping;
+import io.skep.swarm.compose.yaml.YamlNode.Merging;
+import io.skep.swarm.compose.yaml.YamlNode.Scalar;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Reads one document of YAML as Compose files are written: the core schema of YAML 1.2 with anchors, the merge keys of YAML 1.1 and
+ * Compose's tags {@code !reset} and {@code !override}. It is not the language of topologies: {@code ${}} is left as it is.
+ */
+public final class ComposeYamlReader extends YamlComposer<YamlNode> {
+
+    private static final int DEEPEST = 100;
+    private static final int MOST_ALIASED = 100_000;
+    private static final Pattern NOTHING = Pattern.compile("null|Null|NULL|~|");
+    private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d?-\\d\\d?([Tt ]\\d\\d?:\\d\\d?:\\d\\d?(\\.\\d+)?(Z|[-+]\\d\\d:\\d\\d)?)?");
+    private static final String STRING = "tag:yaml.org,2002:str";
+
+    private final SourceFile source;
+    private final CodePoints offsets;
+    private final Diagnostics problems;
+
+    private ComposeYamlReader(SourceFile source, Diagnostics problems) {
+        super(source, problems, "Compose", DEEPEST);
+        this.source = source;
+        this.offsets = new CodePoints(source.text());
+        this.problems = problems;
+    }
+
+    /** The outermost mapping of a file; empty where the file is none, which is reported. */
+    public static Optional<Mapping> read(SourceFile source, Diagnostics problems) {
+        try {
+            YamlNode root = new ComposeYamlReader(source, problems).root();
+            if (root instanceof Mapping mapping) {
+                return Optional.of(mapping);
+            }
+            problems.error(
+                    "Invalid Compose file", "A Compose file is a mapping with the key \"services\".", root.range());
+        } catch (MarkedYamlEngineException wrong) {
+            SourceRange place = wrong.getProblemMark()
+                    .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
+                    .orElseGet(() -> source.range(0, 0));
+            problems.error("Invalid YAML", "It cannot be understood here: " + wrong.getProblem() + ".", place);
+        } catch (YamlEngineException wrong) {
+            problems.error("Invalid YAML", "It cannot be understood: " + wrong.getMessage(), source.range(0, 0));
+        } catch (YamlRejectedException reported) {
+            return Optional.empty();
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the only document with content. Empty documents after it, as a closing {@code ---} leaves, are ignored. */
+    private YamlNode root() {
+        Optional<YamlNode> root = nextDocument().map(this::readNode);
+        for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
+            if (!YamlNode.nothing(readNode(next.get()))) {
+                throw reject("Several documents", "A Compose file holds one document of YAML.", range(next.get()));
+            }
+        }
+        return root.filter(document -> !YamlNode.nothing(document))
+                .orElseThrow(() -> reject(
+                        "Empty Compose file",
+                        source.name() + " has no content. Restore the file, or remove it from the stack.",
+                        source.range(0, 0)));
+    }
+
+    @Override
+    protected void checkAliasLimit(int aliasedValues, int allValues, SourceRange range) {
+        if (allValues > MOST_ALIASED) {
+            throw reject("Too many aliases", "The aliases of this file stand for too many values.", range);
+        }
+    }
+
+    @Override
+    protected YamlNode key(ScalarEvent key, SourceRange range) {
+        return YamlNode.text(key.getValue(), range);
+    }
+
+    @Override
+    protected YamlNode scalar(ScalarEvent scalar, SourceRange range) {
+        String text = scalar.getValue();
+        if (text.indexOf('\0') >= 0) {
+            throw reject("Invalid character", "A value must not contain the character NUL.", range);
+        }
+        String tag = scalar.getTag().orElse("");
+        Kind kind = !scalar.isPlain() || tag.equals(STRING) || tag.equals("!") ? Kind.TEXT : kind(text);
+        String spelled = kind == Kind.TRUTH ? text.toLowerCase(Locale.ROOT) : text;
+        return new Scalar(spelled, kind, range, merging(tag, scalar));
+    }
+
+    private static Kind kind(String text) {
+        if (NOTHING.matcher(text).matches()) {
+            return Kind.NOTHING;
+        }
+        if (TRUTH.matcher(text).matches()) {
+            return Kind.TRUTH;
+        }
+        if (TIMESTAMP.matcher(text).matches()) {
+            return Kind.TIMESTAMP;
+        }
+        return YamlNumber.parse(text).isPresent() ? Kind.NUMBER : Kind.TEXT;
+    }
+
+    @Override
+    protected YamlNode sequence(CollectionStartEvent start, SourceRange range) {
+        Merging merging = merging(start.getTag().orElse(""), start);
+        List<YamlNode> items = new ArrayList<>();
+        readItems(items::add);
+        return new Items(items, range, merging);
+    }
+
+    @Override
+    protected YamlNode mapping(CollectionStartEvent start, SourceRange range) {
+        Merging merging = merging(start.getTag().orElse(""), start);
+        SequencedMap<String, Entry> own = new LinkedHashMap<>();
+        List<Mapping> merged = new ArrayList<>();
+        readEntries((key, keyNode, value) -> {
+            if (isMergeKey(key)) {
+                merged.addAll(bases(value));
+            } else if (own.containsKey(key.getValue())) {
+                problems.error(
+                        "Duplicate key", "The key \"" + key.getValue() + "\" is there already.", keyNode.range());
+            } else {
+                own.put(key.getValue(), new Entry(keyNode.range(), value));
+            }
+        });
+        // What is written here counts more than what is merged, and of that the first more than the next.
+        merged.forEach(base -> base.entries().forEach(own::putIfAbsent));
+        return new Mapping(own, range, merging);
+    }
+
+    private List<Mapping> bases(YamlNode value) {
+        List<Mapping> bases = new ArrayList<>();
+        for (YamlNode base : value instanceof Items list ? list.items() : List.of(value)) {
+            if (!(base instanceof Mapping mapping)) {
+                throw reject("Invalid merge key", "\"<<\" takes a mapping or a list of mappings.", base.range());
+            }
+            bases.add(mapping);
+        }
+        return bases;
+    }
+
+    private Merging merging(String tag, Event event) {
+        return switch (tag) {
+            case "!reset" -> Merging.RESET;
+            case "!override" -> Merging.OVERRIDE;
+            default -> {
+                if (!tag.isEmpty() && !tag.equals("!") && !tag.startsWith("tag:yaml.org,2002:")) {
+                    problems.error("Unknown tag", "Compose knows the tags !reset and !override.", range(event));
+                }
+                yield Merging.USUAL;
+            }
+        };
+    }
+
+    @Override
+    protected SourceRange range(Event event) {
+        Mark start = event.getStartMark().orElseThrow();
+        boolean whole = event instanceof ScalarEvent scalar && scalar.getValue().indexOf('\n') < 0;
+        return range(source, offsets, start, whole ? event.getEndMark().orElse(start) : start);
+    }
+
+    private static SourceRange range(SourceFile source, CodePoints offsets, Mark start, Mark end) {
+        int first = offsets.charOf(start.getIndex());
+        return source.range(first, Math.max(first, offsets.charOf(end.getIndex())));
+    }
+}
