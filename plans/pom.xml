@@ -56,7 +56,7 @@
 
   <build>
     <plugins>
-      <!-- The language alone, for who wants to read HCL and nothing else: docs/hcl-library.md. -->
+      <!-- The language alone, for who wants to read HCL and nothing else: docs/reference/hcl-library.md. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -79,6 +79,18 @@
                   <Implementation-Version>${project.version}</Implementation-Version>
                 </manifestEntries>
               </archive>
+            </configuration>
+          </execution>
+          <!-- The fakes that the tests of cli use. -->
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/skep/plans/fake/**</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

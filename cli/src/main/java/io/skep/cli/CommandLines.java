@@ -2,10 +2,10 @@ package io.skep.cli;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.Suggestions;
 import io.skep.cli.terminal.ControlCharacters;
 import io.skep.cli.terminal.EscapingWriter;
 import io.skep.cli.terminal.ExitCode;
+import io.skep.plans.text.value.NameSuggester;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,7 @@ public final class CommandLines {
     private int unknown(String command) {
         err.println("skep has no command \"" + ControlCharacters.escape(command) + "\"."
                 + TerraformHints.forCommand(command)
-                        .or(() -> Suggestions.to(command, Subcommands.names())
+                        .or(() -> NameSuggester.closest(command, Subcommands.names())
                                 .map(word -> "Did you mean \"" + word + "\"?"))
                         .map(advice -> " " + advice)
                         .orElse(""));

@@ -4,6 +4,7 @@ import io.skep.plans.core.config.BlockType;
 import io.skep.plans.core.model.OrderRule;
 import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
+import io.skep.plans.core.model.Step;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.cluster.DefaultLogging;
@@ -49,17 +50,22 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** What this room offers: its kinds of resources, the blocks that ask for them, and the rules of their order. */
 public final class SwarmTypes {
 
     private SwarmTypes() {}
 
-    /** The kinds {@code swarm node legacy_swarm config_network network secret config volume service}. */
-    public static List<ResourceType> resources() {
+    /**
+     * The kinds {@code swarm node legacy_swarm config_network network secret config volume service}.
+     *
+     * @param engineChecks the steps that prove that a node's engine works after a reboot
+     */
+    public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks) {
         return List.of(
                 new SwarmType(RecoveryOperations.acts()),
-                new NodeType(),
+                new NodeType(engineChecks),
                 new LegacyType(),
                 new ConfigNetworkType(),
                 new NetworkType(),

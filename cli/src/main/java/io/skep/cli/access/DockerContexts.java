@@ -1,34 +1,31 @@
 package io.skep.cli.access;
 
-import io.skep.cli.context.SkepCommand;
-import io.skep.cli.terminal.JsonWriter;
+import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.provision.tls.PrivateFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Manages contexts in the Docker CLI's context store, each for one engine and one client. The contexts that skep
- * created are listed in its data directory. Every apply updates them with renewed certificates, and removes those whose
- * engine or client no longer exists.
+ * Contexts of the {@code docker} command, each for one engine and one client, in the store of that command. Which of them are ours is listed in
+ * skep's own folder: every apply lets them follow what was renewed, and removes those whose engine or client is gone.
  */
 public final class DockerContexts {
 
     private static final List<String> FILES = List.of("ca.pem", "cert.pem", "key.pem");
     private static final String META = "meta.json";
 
-    private final SkepCommand skep;
+    private final Path dataDirectory;
+    private final Map<String, String> environment;
     private final Path list;
 
-    /** A context that skep created. */
+    /** One of ours. */
     private record Ours(String name, String host, String client) {
 
         String line() {
@@ -36,48 +33,47 @@ public final class DockerContexts {
         }
     }
 
-    public DockerContexts(SkepCommand skep) {
-        this.skep = skep;
-        this.list = skep.ownFolder().resolve("contexts");
+    public DockerContexts(Path dataDirectory, Map<String, String> environment) {
+        this.dataDirectory = dataDirectory;
+        this.environment = environment;
+        this.list = dataDirectory.resolve("contexts");
     }
 
-    /**
-     * Creates a context, or overwrites the one that skep created under that name.
-     *
-     * @throws UserError if the name is invalid or belongs to a context that skep did not create
-     */
+    /** Makes one, or makes ours of that name anew; fails where somebody else has made one of that name. */
     public void create(String name, TlsEngine engine) {
         if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
-            throw new UserError("\"" + name + "\" is not a valid context name. Use only letters, digits, _ . + and -.");
+            throw new UserError("\"" + name + "\" cannot be the name of a context: letters, digits, _ . + and -.");
         }
         List<Ours> others = new ArrayList<>(ours());
         boolean ours = others.removeIf(each -> each.name().equals(name));
         if (!ours && PrivateFiles.read(meta(name).resolve(META)).isPresent()) {
-            throw new UserError("Docker context \"" + name + "\" already exists, and skep did not create it." + " Choose another name with -name, or run `docker context rm " + name + "`.");
+            throw new UserError("There is a context \"" + name + "\" already, and skep did not make it."
+                    + " Choose another name with -name, or type: docker context rm " + name);
         }
         others.add(new Ours(name, engine.name(), engine.client()));
-        // List the context before creating it, so that a kill in between cannot leave an untracked context behind.
+        // Ours before it is there: a kill between the two leaves nothing that nobody removes.
         write(others);
         put(name, engine);
     }
 
-    /** Removes a context that skep created. */
+    /** Removes one of ours. */
     public void remove(String name) {
         List<Ours> others = new ArrayList<>(ours());
         if (!others.removeIf(each -> each.name().equals(name))) {
-            throw new UserError("skep did not create a context named \"" + name + "\" for this topology." + (others.isEmpty() ? "" : " Managed contexts: " + String.join(", ", names()) + "."));
+            throw new UserError("skep made no context \"" + name + "\" here."
+                    + (others.isEmpty() ? "" : " There is " + String.join(", ", names()) + "."));
         }
         take(name);
         write(others);
     }
 
-    /** Returns the names of the contexts that skep created. */
+    /** The names of ours. */
     List<String> names() {
         return ours().stream().map(Ours::name).toList();
     }
 
-    /** Updates the managed contexts after an apply, and removes those whose engine or client no longer exists. */
-    public void follow(State state) {
+    /** After an apply: they follow. */
+    public void follow(State state, TlsEngineLookup engines) {
         List<Ours> all = ours();
         if (all.isEmpty()) {
             return;
@@ -85,7 +81,7 @@ public final class DockerContexts {
         List<Ours> left = new ArrayList<>();
         for (Ours each : all) {
             try {
-                put(each.name(), TlsEngine.of(skep, state, Optional.of(each.host()), Optional.of(each.client())));
+                put(each.name(), engines.find(state, Optional.of(each.host()), Optional.of(each.client())));
                 left.add(each);
             } catch (UserError gone) {
                 take(each.name());
@@ -102,13 +98,14 @@ public final class DockerContexts {
         }
         PrivateFiles.write(
                 meta(name).resolve(META),
-                JsonWriter.text(Map.of(
-                        "Name",
-                        name,
-                        "Metadata",
-                        Map.of("Description", "Created by skep for " + engine.client() + " on " + engine.name()),
-                        "Endpoints",
-                        Map.of("docker", Map.of("Host", engine.endpoint(), "SkipTLSVerify", false)))));
+                JsonMapper.shared()
+                        .writeValueAsString(Map.of(
+                                "Name",
+                                name,
+                                "Metadata",
+                                Map.of("Description", "Made by skep for " + engine.client() + " on " + engine.name()),
+                                "Endpoints",
+                                Map.of("docker", Map.of("Host", engine.endpoint(), "SkipTLSVerify", false)))));
     }
 
     private void take(String name) {
@@ -129,7 +126,7 @@ public final class DockerContexts {
 
     private void write(List<Ours> all) {
         if (all.isEmpty()) {
-            PrivateFiles.remove(skep.ownFolder(), String.valueOf(list.getFileName()));
+            PrivateFiles.remove(dataDirectory, String.valueOf(list.getFileName()));
         } else {
             PrivateFiles.write(
                     list, String.join("\n", all.stream().map(Ours::line).toList()) + "\n");
@@ -144,25 +141,19 @@ public final class DockerContexts {
         return store().resolve("tls").resolve(id(name)).resolve("docker");
     }
 
-    /** Returns the Docker CLI's context store, which is in {@code DOCKER_CONFIG} or else in {@code ~/.docker}. */
+    /** Where the docker command keeps them: the folder {@code DOCKER_CONFIG}, else {@code .docker} in the home folder. */
     private Path store() {
-        Map<String, String> environment = skep.around().environment();
         String said = environment.getOrDefault("DOCKER_CONFIG", "");
         String home = environment.getOrDefault("HOME", "");
         if (said.isEmpty() && home.isEmpty()) {
             throw new UserError(
-                    "Cannot locate the Docker context store: neither DOCKER_CONFIG nor HOME is set. Set one of them.");
+                    "Neither DOCKER_CONFIG nor HOME says where the docker command keeps its contexts. Set one of them");
         }
         return (said.isEmpty() ? Path.of(home, ".docker") : Path.of(said)).resolve("contexts");
     }
 
-    /** Returns the directory name that the Docker CLI uses for a context. */
+    /** As the docker command names the folders of a context. */
     private static String id(String name) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime", missing);
-        }
+        return Sha256.hex(name.getBytes(StandardCharsets.UTF_8));
     }
 }

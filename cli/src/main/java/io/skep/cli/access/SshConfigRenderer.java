@@ -20,7 +20,8 @@ import java.util.SortedMap;
  * @param knownHosts the file that {@link #keys} is written to
  * @param file the file that {@link #config} is written to
  */
-record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, String> names, Path knownHosts, Path file) {
+public record SshConfigRenderer(
+        SortedMap<String, Endpoint> endpoints, Map<String, String> names, Path knownHosts, Path file) {
 
     private static final String LEGACY = """
               HostKeyAlgorithms +ssh-rsa
@@ -31,14 +32,14 @@ record SshConfigRenderer(SortedMap<String, Endpoint> endpoints, Map<String, Stri
             """;
 
     /** Returns the configuration, which is empty if there are no hosts. */
-    String config() {
+    public String config() {
         StringBuilder text = new StringBuilder();
         endpoints.forEach((name, endpoint) -> section(text, SshSyntax.alias(name), endpoint));
         return text.toString();
     }
 
     /** Returns the host keys in known_hosts format. */
-    String keys() {
+    public String keys() {
         StringBuilder text = new StringBuilder();
         endpoints.values().forEach(endpoint -> key(text, endpoint));
         return text.toString();

@@ -1,10 +1,7 @@
 package io.skep.cli.adopt;
 
-import io.skep.plans.failure.UserError;
-import io.skep.plans.hcl.diagnostic.Diagnostics;
-import io.skep.plans.hcl.format.HclFormatter;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.resource.Address;
-import io.skep.plans.text.SourceFile;
 import io.skep.plans.text.value.ValuePrinter;
 import io.skep.swarm.adopt.LiveSwarm;
 import io.skep.swarm.document.AdoptedResource;
@@ -12,14 +9,13 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * Generates the HCL file that describes a live swarm: its settings, its objects, and the {@code import} blocks that
- * bring them under management. Has no side effects.
+ * The file that asks for a live swarm: its settings, all that is in it, and the blocks that take it up. Pure.
  *
- * @param hosts the IDs of hosts and engines that are not in the state yet, by address; they are imported too
+ * @param hosts ids of hosts and engines that no state has yet, by address; they are taken up too
  */
 public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hosts) {
 
-    /** Returns the formatted content of the file. */
+    /** The whole file, laid out. */
     public String text() {
         HclBlockWriter blocks =
                 new HclBlockWriter(live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));
@@ -32,14 +28,7 @@ public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hosts) 
                 .forEach((_, own) ->
                         own.forEach(each -> text.append(taken(each.address().toString(), each.id()))));
         live.objects().forEach(each -> text.append(taken(each.address().toString(), each.id())));
-        return laidOut("adopted.hcl", text.toString());
-    }
-
-    /** Formats HCL that skep generated. */
-    public static String laidOut(String name, String text) {
-        Diagnostics problems = new Diagnostics();
-        return HclFormatter.format(new SourceFile(name, text), problems)
-                .orElseThrow(() -> new UserError("Cannot format the generated file " + name + ": " + problems.list()));
+        return GeneratedHcl.format("adopted.hcl", text.toString());
     }
 
     private static String taken(String to, String id) {

@@ -1,6 +1,7 @@
 package io.skep.cli.adopt;
 
 import io.skep.plans.failure.UserError;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.parser.HclSyntax;
 import io.skep.plans.hcl.syntax.Block;
@@ -39,7 +40,7 @@ public record HostBlockEditor(SortedMap<Address, List<AdoptedResource>> blocks) 
             if (file.name().endsWith(".hcl")) {
                 String text = edited(file, byName);
                 if (!text.equals(file.text())) {
-                    changed.put(file.name(), AdoptedTopology.laidOut(file.name(), text));
+                    changed.put(file.name(), GeneratedHcl.format(file.name(), text));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.skep.cli.adopt;
 
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +35,7 @@ public record HostBlockWriter(String user, Optional<String> key, int port, Optio
             knownHosts.ifPresent(file -> line(text, "known_hosts", ValuePrinter.quoted(file)));
             text.append("}\n}\n");
         });
-        return AdoptedTopology.laidOut("hosts.hcl", text.toString());
+        return GeneratedHcl.format("hosts.hcl", text.toString());
     }
 
     /** Derives a valid block label from a hostname. The label is not a key of {@code taken}. */

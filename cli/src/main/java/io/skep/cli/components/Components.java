@@ -22,6 +22,7 @@ import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.provision.ProvisionTypes;
+import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.SwarmTypes;
 import io.skep.swarm.image.DockerConfig;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ public record Components(
         List<ResourceType> types = new ArrayList<>();
         types.add(new HostType());
         types.addAll(ProvisionTypes.resources());
-        types.addAll(SwarmTypes.resources());
+        types.addAll(SwarmTypes.resources(node -> List.of(new CheckContainerStart(node))));
         List<BlockType> blocks = new ArrayList<>();
         blocks.add(new HostBlock(false));
         blocks.addAll(ProvisionTypes.blocks());

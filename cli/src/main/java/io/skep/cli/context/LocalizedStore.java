@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * A state store that rewrites the local file paths in loaded states for the current user. See {@link
- * io.skep.drivers.host.HostPaths}.
- */
-record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
+/** A store whose states have this user's paths to local files.  */
+public record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
     @Override
     public Optional<State> load() {
         return store.load().map(localize);

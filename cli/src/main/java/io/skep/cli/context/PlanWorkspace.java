@@ -37,7 +37,7 @@ public final class PlanWorkspace {
     }
 
     /** Fails with {@link StalePlanException} unless the plan belongs to the workspace of these settings. */
-    static void check(Plan plan, StateSettings selected, String typed) {
+    public static void check(Plan plan, StateSettings selected, String typed) {
         String workspace =
                 Optional.ofNullable(plan.sources().get(SOURCE)).orElseGet(() -> fromName(plan.topology(), selected));
         if (!workspace.equals(selected.workspace())) {

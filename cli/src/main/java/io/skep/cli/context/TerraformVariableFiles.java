@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the variable files that Terraform would load automatically and skep does not. */
-final class TerraformVariableFiles {
+public final class TerraformVariableFiles {
 
     private static final Pattern AUTOMATIC = Pattern.compile("(terraform|.*\\.auto)\\.tfvars(\\.json)?");
 
@@ -21,7 +21,7 @@ final class TerraformVariableFiles {
      * Returns a warning for each such file that was not passed with {@code -var-file}. Returns none if the directory
      * has {@code .tf} files, because the variable files then belong to Terraform.
      */
-    static List<Diagnostic> warnings(Path directory, List<VariableInput> given) {
+    public static List<Diagnostic> warnings(Path directory, List<VariableInput> given) {
         List<String> names = names(directory);
         if (names.stream().anyMatch(name -> name.endsWith(".tf"))) {
             return List.of();

@@ -23,7 +23,7 @@ public final class TopologySources implements Sources {
     private final List<SourceFile> files;
     private @Nullable Documents documents;
 
-    TopologySources(List<SourceFile> files) {
+    public TopologySources(List<SourceFile> files) {
         this.files = List.copyOf(files);
     }
 

@@ -18,12 +18,12 @@ import java.util.function.Supplier;
  * Recomputes values by evaluating their topology expressions. Sensitive variables, the environment and external
  * programs are read on first use.
  */
-final class TopologyValueResolver implements ValueResolver {
+public final class TopologyValueResolver implements ValueResolver {
     private final Functions functions;
     private final Supplier<SortedMap<String, Value>> reading;
     private Optional<Map<String, Value>> variables = Optional.empty();
 
-    TopologyValueResolver(Path folder, Map<String, String> environment, Supplier<SortedMap<String, Value>> reading) {
+    public TopologyValueResolver(Path folder, Map<String, String> environment, Supplier<SortedMap<String, Value>> reading) {
         this.functions = Functions.in(folder, new LocalEnvironment(environment, folder));
         this.reading = reading;
     }

@@ -26,7 +26,7 @@ public record Workspace(String name, Path own) {
     /** The environment variable that selects the workspace. */
     public static final String VARIABLE = "SKEP_WORKSPACE";
 
-    static final String DEFAULT = "default";
+    public static final String DEFAULT = "default";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,30}");
 
@@ -60,7 +60,7 @@ public record Workspace(String name, Path own) {
     }
 
     /** Returns the workspaces that have a directory in this checkout, in order. */
-    SortedSet<String> names() {
+    public SortedSet<String> names() {
         TreeSet<String> names = new TreeSet<>();
         names.add(DEFAULT);
         if (Files.isDirectory(all())) {
@@ -90,7 +90,7 @@ public record Workspace(String name, Path own) {
     }
 
     /** Deletes the workspace's directory and its contents. */
-    void delete() {
+    public void delete() {
         try {
             if (Files.exists(folder())) {
                 LocalDirectory.remove(folder());

@@ -15,7 +15,7 @@ import java.util.Locale;
  *
  * <p>Not thread-safe.
  */
-public final class CopyProgress {
+public final class CopyProgress implements CopyListener {
 
     private static final Duration BETWEEN = Duration.ofMillis(200);
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
@@ -34,14 +34,16 @@ public final class CopyProgress {
         this.clock = clock;
     }
 
-    void begins(CopyLocation from, CopyLocation to, long bytes) {
+    @Override
+    public void started(CopyLocation from, CopyLocation to, long bytes) {
         what = ControlCharacters.escape(from + " -> " + to);
         size = bytes;
         begun = clock.instant();
         told = begun;
     }
 
-    void copied(long bytes) {
+    @Override
+    public void copied(long bytes) {
         Instant now = clock.instant();
         if (moving && Duration.between(told, now).compareTo(BETWEEN) >= 0) {
             told = now;
@@ -51,7 +53,8 @@ public final class CopyProgress {
         }
     }
 
-    void ends(long bytes) {
+    @Override
+    public void finished(long bytes) {
         double seconds =
                 Math.max(0.001, Duration.between(begun, clock.instant()).toMillis() / 1000.0);
         String pace = seconds >= 1 ? ", " + amount(Math.round(bytes / seconds)) + "/s" : "";

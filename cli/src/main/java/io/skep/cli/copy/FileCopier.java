@@ -16,7 +16,7 @@ import java.util.function.Function;
  * @param trees returns the file tree of a host, or of the local machine for an empty argument
  * @param recursive whether directories are copied with their contents
  */
-public record FileCopier(Function<Optional<String>, FileTree> trees, boolean recursive, CopyProgress report) {
+public record FileCopier(Function<Optional<String>, FileTree> trees, boolean recursive, CopyListener progress) {
 
     private static final int PIECE = 256 * 1024;
 
@@ -69,7 +69,7 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
         if (from.equals(to)) {
             throw new UserError("Cannot copy " + from + " to itself.");
         }
-        report.begins(from, to, entry.size());
+        progress.started(from, to, entry.size());
         long copied = 0;
         try (InputStream in = tree(from).read(from.path());
                 OutputStream out = tree(to).write(to.path(), entry.mode())) {
@@ -77,10 +77,10 @@ public record FileCopier(Function<Optional<String>, FileTree> trees, boolean rec
             for (int read = in.read(piece); read >= 0; read = in.read(piece)) {
                 out.write(piece, 0, read);
                 copied += read;
-                report.copied(copied);
+                progress.copied(copied);
             }
         }
-        report.ends(copied);
+        progress.finished(copied);
     }
 
     private Optional<FileTree.Entry> at(CopyLocation place) {

@@ -1,7 +1,7 @@
 package io.skep.cli.init;
 
-import io.skep.cli.adopt.AdoptedTopology;
 import io.skep.cli.adopt.HostBlockWriter;
+import io.skep.plans.files.GeneratedHcl;
 import io.skep.plans.text.value.ValuePrinter;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public record InitialTopology(List<InventoryHost> machines, List<InventoryHost> 
             host(text, label, machine, waiting.remove(machine) ? "manager" : "worker");
         }
         text.append("swarm {}\n");
-        return AdoptedTopology.laidOut(file, text.toString());
+        return GeneratedHcl.format(file, text.toString());
     }
 
     private static void host(StringBuilder text, String label, InventoryHost machine, String role) {

@@ -28,7 +28,7 @@ public record InventoryHost(
         return new InventoryHost(hop.host(), hop.host(), hop.user(), key, hop.port().orElse(USUAL_PORT), Optional.empty());
     }
 
-    boolean usualPort() {
+    public boolean usualPort() {
         return port == USUAL_PORT;
     }
 

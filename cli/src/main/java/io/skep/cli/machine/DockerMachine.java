@@ -2,13 +2,13 @@ package io.skep.cli.machine;
 
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepVersion;
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.command.MachineCommand;
 import io.skep.cli.machine.command.MachineCreateCommand;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.skep.cli.operation;
 
-import io.skep.cli.access.DockerContexts;
 import io.skep.cli.access.SshConfig;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.context.TopologySources;
 import io.skep.cli.report.InterruptHandler;
@@ -113,7 +113,7 @@ public final class ApplyWorkflow {
         SshConfig ssh = new SshConfig(work.skep());
         try {
             ssh.write(outcome.state());
-            new DockerContexts(work.skep()).follow(outcome.state());
+            TlsEngines.contexts(work.skep()).follow(outcome.state(), TlsEngines.lookup(work.skep()));
         } catch (UncheckedIOException | UserError unwritable) {
             // Only warn: the cluster is unaffected, and these files are just a convenience.
             work.report()

@@ -1,11 +1,11 @@
 package io.skep.cli.operation;
 
 import io.skep.cli.access.SshConfig;
-import io.skep.cli.context.Suggestions;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -35,7 +35,7 @@ public record SelectedHost(String name, ResourceState recorded) {
                 .filter(each -> is(each.getValue(), typed))
                 .map(each -> new SelectedHost(each.getKey(), each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError("Host " + typed + " is not in the state." + Suggestions.to(typed, hosts.keySet()).map(word -> " Did you mean " + word + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
+                .orElseThrow(() -> new UserError("Host " + typed + " is not in the state." + NameSuggester.closest(typed, hosts.keySet()).map(word -> " Did you mean " + word + "?").orElse(" Available hosts: " + String.join(", ", hosts.keySet()))));
     }
 
     private static boolean is(ResourceState host, String typed) {

@@ -1,9 +1,9 @@
 package io.skep.cli.operation;
 
-import io.skep.cli.context.Suggestions;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ public final class StateAddresses {
                         || typed.equals(withoutKey(address).toString()))
                 .toList();
         if (meant.isEmpty()) {
-            throw new UserError(typed + " is not in the state." + Suggestions.to(typed, state.resources().keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
+            throw new UserError(typed + " is not in the state." + NameSuggester.closest(typed, state.resources().keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
         }
         return meant;
     }

@@ -34,6 +34,7 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.StateStore;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Severity;
+import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.local.GeneratedKeys;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.text.eval.function.JsonDecoder;
@@ -269,8 +270,8 @@ public final class CommandSession implements AutoCloseable {
                 && planning.plan()
                         .filter(plan -> plan.serial() == 0 && plan.empty())
                         .isPresent()) {
-            new EmptyStateGuard(setting, topology, skep.typed())
-                    .check(planning.plan().orElseThrow(), report);
+            EmptyStateGuard unrecorded = new EmptyStateGuard(setting, topology, skep.typed());
+            report.diagnostics(unrecorded.check(planning.plan().orElseThrow()), Sources.NONE);
         }
         planning.plan().ifPresent(this::requireKeys);
         return planning.plan().filter(plan -> keepsPolicies(plan, project));

@@ -1,6 +1,5 @@
 package io.skep.cli.session;
 
-import io.skep.cli.report.Reporter;
 import io.skep.drivers.host.TaggedHosts;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.plan.Plan;
@@ -10,7 +9,6 @@ import io.skep.plans.core.runtime.OperationContext;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
-import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Observed;
 import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
@@ -25,10 +23,10 @@ import java.util.stream.Stream;
  * Guards a destroy whose state was never applied. That state may stand in for a lost one, and "no changes" would then suggest that the
  * cluster is gone.
  */
-record EmptyStateGuard(OperationContext setting, Topology topology, String typed) {
+public record EmptyStateGuard(OperationContext setting, Topology topology, String typed) {
 
-    /** Fails if hosts are tagged with this topology's name. Warns about resources whose driver cannot list them. */
-    void check(Plan plan, Reporter report) throws InterruptedException {
+    /** Fails if hosts are tagged with this topology's name. Returns warnings about resources whose driver cannot list them. */
+    public List<Diagnostic> check(Plan plan) throws InterruptedException {
         State empty = OrphanStateStore.of(topology.name(), plan.lineage(), List.of()).state();
         Set<String> drivers = topology.resources().values().stream()
                 .flatMap(resource -> resource.address().kind().equals("host")
@@ -55,7 +53,7 @@ record EmptyStateGuard(OperationContext setting, Topology topology, String typed
                                         + " recover` first."));
                     }
                 });
-        report.diagnostics(warnings, Sources.NONE);
+        return warnings;
     }
 
     private String refusal(List<TaggedHosts.Host> hosts) {

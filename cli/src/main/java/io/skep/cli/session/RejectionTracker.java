@@ -11,19 +11,19 @@ import java.util.List;
  * Wraps the ordering rules of all modules and tracks whether one of them rejected the plan, which has its own exit
  * code.
  */
-final class RejectionTracker {
+public final class RejectionTracker {
     private final List<OrderRule> rules;
     private boolean refused;
 
-    RejectionTracker(List<OrderRule> rules) {
+    public RejectionTracker(List<OrderRule> rules) {
         this.rules = rules.stream().<OrderRule>map(Watched::new).toList();
     }
 
-    List<OrderRule> list() {
+    public List<OrderRule> list() {
         return rules;
     }
 
-    boolean refused() {
+    public boolean refused() {
         return refused;
     }
 

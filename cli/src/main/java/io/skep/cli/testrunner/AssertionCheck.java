@@ -10,20 +10,20 @@ import io.skep.plans.text.value.Value;
 import java.util.Optional;
 
 /** Evaluates the {@code assert} blocks of a test run and adds the failures to its {@link RunEvaluation}. */
-final class AssertionCheck {
+public final class AssertionCheck {
 
     private final ExpressionSession expressions;
     private final RunEvaluation judgement;
     private final boolean applied;
 
     /** @param applied whether the run has applied its plan */
-    AssertionCheck(ExpressionSession expressions, RunEvaluation judgement, boolean applied) {
+    public AssertionCheck(ExpressionSession expressions, RunEvaluation judgement, boolean applied) {
         this.expressions = expressions;
         this.judgement = judgement;
         this.applied = applied;
     }
 
-    void check(Assertion assertion) {
+    public void check(Assertion assertion) {
         Expression condition = assertion.condition();
         Optional<Value> value = value(condition).map(OpaqueValues::revealed);
         if (value.isEmpty()) {

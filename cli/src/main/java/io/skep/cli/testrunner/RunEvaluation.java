@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Collects the diagnostics of a test run, matches failures against {@code expect_failures}, and determines the status
  * of the run.
  */
-final class RunEvaluation {
+public final class RunEvaluation {
 
     private final List<Expectation> expectations;
     private final Collection<BlockType> types;
@@ -27,31 +27,31 @@ final class RunEvaluation {
     private TestStatus verdict = TestStatus.PASS;
 
     /** @param types the block types, which define the kinds of resources that one address covers */
-    RunEvaluation(List<Expectation> expectations, Collection<BlockType> types) {
+    public RunEvaluation(List<Expectation> expectations, Collection<BlockType> types) {
         this.expectations = expectations;
         this.types = types;
     }
 
-    TestStatus verdict() {
+    public TestStatus verdict() {
         return verdict;
     }
 
-    List<Diagnostic> said() {
+    public List<Diagnostic> said() {
         return said;
     }
 
     /** Returns whether the run can continue, which is true until an error occurs. */
-    boolean goesOn() {
+    public boolean goesOn() {
         return verdict != TestStatus.ERROR;
     }
 
     /** Returns the expected failures that have occurred, as written in the test and separated by commas. */
-    String met() {
+    public String met() {
         return met.stream().map(Expectation::text).collect(Collectors.joining(", "));
     }
 
     /** Adds a diagnostic that no expectation covers. An error ends the run. */
-    void say(Diagnostic diagnostic) {
+    public void say(Diagnostic diagnostic) {
         said.add(diagnostic);
         if (diagnostic.severity() == Severity.ERROR) {
             verdict = verdict.and(TestStatus.ERROR);
@@ -59,7 +59,7 @@ final class RunEvaluation {
     }
 
     /** Adds a test failure. The run continues. */
-    void fail(Diagnostic diagnostic) {
+    public void fail(Diagnostic diagnostic) {
         said.add(new Diagnostic(
                 Severity.ERROR,
                 diagnostic.summary(),
@@ -74,7 +74,7 @@ final class RunEvaluation {
      * Returns whether the named object, such as {@code check.odd}, is expected to fail. If so, marks the expectation as
      * met.
      */
-    boolean expected(String name) {
+    public boolean expected(String name) {
         return meet(expectations.stream().filter(each -> each.text().equals(name)));
     }
 
@@ -82,7 +82,7 @@ final class RunEvaluation {
      * Returns whether the resource is expected to fail. If so, marks the expectation as met. An expectation may name
      * the resource, its block, or the host that it belongs to.
      */
-    boolean expected(Address failed) {
+    public boolean expected(Address failed) {
         return meet(expectations.stream().filter(each -> stands(each, failed)));
     }
 
@@ -116,7 +116,7 @@ final class RunEvaluation {
     }
 
     /** Fails the run for each expected failure that did not occur. */
-    void close() {
+    public void close() {
         expectations.stream()
                 .filter(each -> !met.contains(each))
                 .forEach(each -> fail(Diagnostic.error(

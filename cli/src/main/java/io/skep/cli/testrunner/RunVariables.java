@@ -18,13 +18,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Evaluates the variable values that a test file sets. Values in a run override those at file level. */
-final class RunVariables {
+public final class RunVariables {
 
     private final Evaluator evaluator;
     private final Diagnostics problems;
 
     /** @param folder the topology directory, for functions that read files */
-    RunVariables(Path folder, Diagnostics problems) {
+    public RunVariables(Path folder, Diagnostics problems) {
         this.evaluator = new Evaluator(Functions.in(folder));
         this.problems = problems;
     }
@@ -34,7 +34,7 @@ final class RunVariables {
      *
      * @param earlier the outputs of earlier runs, by run name
      */
-    List<VariableInput> of(TestFile file, TestRun run, Entries earlier) {
+    public List<VariableInput> of(TestFile file, TestRun run, Entries earlier) {
         List<VariableInput> given = new ArrayList<>();
         TreeMap<String, Value> known = new TreeMap<>();
         for (AttributeSyntax attribute : file.variables()) {

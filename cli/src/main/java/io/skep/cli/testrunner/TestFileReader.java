@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Parses the structure of test files. Expressions are not evaluated until the tests run. */
-final class TestFileReader {
+public final class TestFileReader {
 
     private static final BlockShape PLAIN = BlockShape.labels(0);
     private static final BlockShapes SHAPES = BlockShapes.of(Map.of(
@@ -33,12 +33,12 @@ final class TestFileReader {
     private final Diagnostics problems;
 
     /** @param problems collects all errors that are found */
-    TestFileReader(Diagnostics problems) {
+    public TestFileReader(Diagnostics problems) {
         this.problems = problems;
     }
 
     /** Parses as much of a file as its errors allow. Returns empty if none of it could be parsed. */
-    Optional<TestFile> read(SourceFile source) {
+    public Optional<TestFile> read(SourceFile source) {
         return new DocumentReader(SHAPES, problems).read(source).map(this::file);
     }
 

@@ -1,7 +1,9 @@
 package io.skep.cli.testrunner;
 
-import io.skep.cli.context.LoadedTopology;
+import io.skep.plans.core.config.Topology;
+import io.skep.plans.core.config.eval.Policy;
 import io.skep.plans.core.config.files.DirectoryFiles;
+import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.diagnostic.Diagnostics;
@@ -16,21 +18,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The test files of a topology: {@code *.skeptest.hcl}, {@code .json} or {@code .yaml} files in the topology directory
- * and in its test directory.
+ * The test files of a topology: {@code *.skeptest.hcl}, {@code .json} or {@code .yaml} in its folder and in its folder of
+ * tests.
  *
- * @param files the files, sorted by name
- * @param problems the errors found while parsing them
+ * @param files in the order of their names
+ * @param problems what is wrong with how they are written
  */
 public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
-    /** The default test directory. */
+    /** The folder of tests where no other is named. */
     public static final String FOLDER = "tests";
 
     private static final Pattern NAME = Pattern.compile(".*\\.skeptest\\.(hcl|json|ya?ml)");
@@ -40,11 +43,11 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
     }
 
     /**
-     * Finds and parses the test files.
+     * Reads them.
      *
-     * @param folder the topology directory
-     * @param tests the test directory, relative to the topology directory; it need not exist
-     * @param wanted the files to read, relative to the topology directory, or empty for all files
+     * @param folder the topology's
+     * @param tests the folder of tests, seen from there; it need not exist
+     * @param wanted only these, seen from the topology's folder; all where none is named
      */
     public static TestFiles read(Path folder, Path tests, Collection<String> wanted) {
         Diagnostics problems = new Diagnostics();
@@ -56,19 +59,17 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return new TestFiles(files, problems);
     }
 
-    /**
-     * Returns the parse errors and, if the topology could be loaded, an error for each name that it does not declare.
-     */
-    public List<Diagnostic> allProblems(LoadedTopology project) {
+    /** Returns syntax errors and, if the topology could be read, the names that it does not declare. */
+    public List<Diagnostic> allProblems(Optional<Topology> read, TopologyReader reader, List<Policy> policies) {
         List<Diagnostic> all = new ArrayList<>(problems.list());
-        project.topology().ifPresent(topology -> {
-            TestReferenceValidator names = new TestReferenceValidator(project, topology);
+        read.ifPresent(topology -> {
+            TestReferenceValidator names = new TestReferenceValidator(topology, reader, policies);
             files.forEach(file -> all.addAll(names.wrongIn(file)));
         });
         return all;
     }
 
-    /** Returns the sources from which diagnostics quote lines. */
+    /** For showing the lines that problems are about. */
     public Sources sources() {
         return new Documents(files.stream().map(TestFile::document).toList());
     }
@@ -83,7 +84,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
                                     && !DirectoryFiles.isMetadata(file))
                             .forEach(file -> found.put(folder.relativize(file).toString(), file));
                 } catch (IOException failed) {
-                    throw new UncheckedIOException("cannot read directory " + each, failed);
+                    throw new UncheckedIOException("cannot read the folder " + each, failed);
                 }
             }
         }
@@ -99,7 +100,10 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
             String name = Path.of(each).normalize().toString();
             Path file = found.get(name);
             if (file == null) {
-                throw new UserError("Test file " + each + " was not found. " + (found.isEmpty() ? "The topology has no test files." : "Available test files: " + String.join(", ", found.keySet()) + "."));
+                throw new UserError("There is no test file " + each + ". "
+                        + (found.isEmpty()
+                                ? "There is none at all."
+                                : "There are: " + String.join(", ", found.keySet()) + "."));
             }
             chosen.put(name, file);
         }
@@ -110,7 +114,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         try {
             return UserFiles.text(file);
         } catch (UserFiles.NotText notText) {
-            throw new UserError("File " + name + " is not valid UTF-8: " + notText.getMessage() + ".", notText);
+            throw new UserError("The file " + name + " is no UTF-8 text: " + notText.getMessage() + ".", notText);
         } catch (IOException failed) {
             throw new UserError("Cannot read " + name + ": " + UserFiles.reason(failed) + ".", failed);
         }

@@ -1,9 +1,9 @@
 package io.skep.cli.testrunner;
 
-import io.skep.cli.context.LoadedTopology;
 import io.skep.cli.testrunner.TestRun.Expectation;
 import io.skep.plans.core.config.Topology;
 import io.skep.plans.core.config.eval.Policy;
+import io.skep.plans.core.config.load.TopologyReader;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.hcl.syntax.AttributeSyntax;
 import io.skep.plans.text.SourceRange;
@@ -17,15 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Checks that the names used in test files are declared in the topology. */
-final class TestReferenceValidator {
+public final class TestReferenceValidator {
 
     private static final Set<String> WITHOUT_INSTANCES = Set.of("var", "check", "policy");
 
-    private final LoadedTopology project;
+    private final TopologyReader reader;
+    private final List<Policy> policies;
     private final Topology topology;
 
-    TestReferenceValidator(LoadedTopology project, Topology topology) {
-        this.project = project;
+    public TestReferenceValidator(Topology topology, TopologyReader reader, List<Policy> policies) {
+        this.reader = reader;
+        this.policies = policies;
         this.topology = topology;
     }
 
@@ -49,7 +51,7 @@ final class TestReferenceValidator {
     }
 
     /** Reports each entry of {@code expect_failures} that the topology does not declare. */
-    void check(Collection<Expectation> expectations, RunEvaluation judgement) {
+    public void check(Collection<Expectation> expectations, RunEvaluation judgement) {
         SortedSet<String> known = known();
         for (Expectation each : expectations) {
             boolean there = known.contains(each.text())
@@ -61,8 +63,7 @@ final class TestReferenceValidator {
     }
 
     private Collection<String> variables() {
-        return project.reader()
-                .expressions()
+        return reader.expressions()
                 .map(expressions -> expressions.members("var"))
                 .orElse(List.of());
     }
@@ -71,7 +72,7 @@ final class TestReferenceValidator {
         TreeSet<String> known = new TreeSet<>();
         variables().forEach(name -> known.add("var." + name));
         topology.directions().checks().forEach(check -> known.add("check." + check.name()));
-        project.policies().stream().map(Policy::name).forEach(name -> known.add("policy." + name));
+        policies.stream().map(Policy::name).forEach(name -> known.add("policy." + name));
         return known;
     }
 

@@ -112,7 +112,7 @@ final class TestRunExecutor {
             stopped("variable validation");
             return Optional.empty();
         }
-        new TestReferenceValidator(read, topology.get()).check(run.expectations(), judgement);
+        new TestReferenceValidator(topology.get(), read.reader(), read.policies()).check(run.expectations(), judgement);
         happen(topology.get(), read, expressions.get());
         if (!judgement.goesOn()) {
             return Optional.empty();

@@ -35,7 +35,7 @@ public record TestRunResult(
     }
 
     /** Returns the result of a skipped run. */
-    static TestRunResult skipped(TestRun run) {
+    public static TestRunResult skipped(TestRun run) {
         return new TestRunResult(
                 run,
                 TestStatus.SKIP,

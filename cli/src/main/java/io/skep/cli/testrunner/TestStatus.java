@@ -22,7 +22,7 @@ public enum TestStatus {
     }
 
     /** Returns the more severe of the two statuses. */
-    TestStatus and(TestStatus other) {
+    public TestStatus and(TestStatus other) {
         return compareTo(other) >= 0 ? this : other;
     }
 }

@@ -8,10 +8,10 @@ package io.skep.cli.testrunner;
 public record TestTotals(TestStatus verdict, int passed, int failed, int errored, int skipped) {
 
     /** The totals before any run. */
-    static final TestTotals NONE = new TestTotals(TestStatus.PASS, 0, 0, 0, 0);
+    public static final TestTotals NONE = new TestTotals(TestStatus.PASS, 0, 0, 0, 0);
 
     /** Returns these totals plus one run with the given status. */
-    TestTotals with(TestStatus run) {
+    public TestTotals with(TestStatus run) {
         return new TestTotals(
                 verdict.and(run),
                 passed + (run == TestStatus.PASS ? 1 : 0),
@@ -21,12 +21,12 @@ public record TestTotals(TestStatus verdict, int passed, int failed, int errored
     }
 
     /** Returns these totals with the error status, for a teardown that failed. */
-    TestTotals undestroyed() {
+    public TestTotals undestroyed() {
         return new TestTotals(verdict.and(TestStatus.ERROR), passed, failed, errored, skipped);
     }
 
     /** Returns the sum of both totals. */
-    TestTotals and(TestTotals other) {
+    public TestTotals and(TestTotals other) {
         return new TestTotals(
                 verdict.and(other.verdict),
                 passed + other.passed,

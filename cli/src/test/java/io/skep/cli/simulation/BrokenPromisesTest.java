@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.skep.cli.simulated.DisruptionWatch;
 import io.skep.cli.simulated.Operation;
 import io.skep.cli.simulated.Shape;
+import io.skep.cli.simulated.promises.HonestHealth;
 import io.skep.cli.simulated.promises.Promise;
 import io.skep.cli.simulation.Trial.Ending;
 import io.skep.drivers.HostTag;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What watches over the random runs is able to see: each promise is broken by hand here, and is found broken. */
 class BrokenPromisesTest {
@@ -179,6 +182,24 @@ class BrokenPromisesTest {
         trial.perform(new Operation("drain", "foxtrot", 0, ""));
 
         assertThat(watch.check()).get().asString().contains("[echo, foxtrot] with batch = 1");
+    }
+
+    /** The reports come from a healthy twin of the cluster, as if status and doctor were blind to the fault. */
+    @ParameterizedTest
+    @ValueSource(strings = {"vanish", "crash", "flush"})
+    void a_broken_cluster_that_is_reported_as_healthy(String fault) throws InterruptedException {
+        try (Trial healthy = new Trial("healthy-twin")) {
+            healthy.perform(APPLY);
+            assertThat(HonestHealth.unreported(trial.world(), healthy)).isEmpty();
+
+            Ending disturbed = trial.perform(new Operation(fault, "delta", 0, ""));
+
+            assertThat(HonestHealth.unreported(trial.world(), healthy))
+                    .get()
+                    .asString()
+                    .startsWith("delta is broken; doctor names []");
+            assertThat(new HonestHealth().broken(trial, disturbed)).isEmpty();
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.RetryPolicy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,10 +33,10 @@ final class OpenStackHosts {
     private final NeutronSecurityGroups groups;
 
     /** @param keyName of the key with which one logs in to these hosts; another cloud has another, as the last host takes it along */
-    OpenStackHosts(OpenStackClient cloud, Patience patience, String keyName) {
+    OpenStackHosts(OpenStackClient cloud, RetryPolicy polling, String keyName) {
         this.cloud = cloud;
         this.keyName = keyName;
-        this.servers = new NovaServers(cloud, patience);
+        this.servers = new NovaServers(cloud, polling);
         this.ports = new NeutronPorts(cloud);
         this.groups = new NeutronSecurityGroups(cloud);
     }

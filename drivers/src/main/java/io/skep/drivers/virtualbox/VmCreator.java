@@ -4,6 +4,7 @@ import io.skep.drivers.HostTag;
 import io.skep.drivers.Site;
 import io.skep.drivers.vm.FreePort;
 import io.skep.drivers.vm.NoCloudSeed;
+import io.skep.drivers.vm.VmAddresses;
 import io.skep.drivers.vm.VmSettings;
 import io.skep.plans.remote.RemoteException;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ record VmCreator(VBoxManage box, VirtualMachines others, Site site) {
                 .collect(Collectors.toSet());
         String address = settings.machine()
                 .address()
-                .orElseGet(() -> settings.machine().subnet().free(taken));
+                .orElseGet(() -> VmAddresses.firstFree(settings.machine().subnet(), taken));
         int port = FreePort.choose(others.sshPorts(), tag);
         String id = VBoxCommands.idOf(tag);
 

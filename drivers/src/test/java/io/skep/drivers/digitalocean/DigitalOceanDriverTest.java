@@ -8,8 +8,8 @@ import io.skep.drivers.Found;
 import io.skep.drivers.HostTag;
 import io.skep.drivers.contract.ExampleRunner;
 import io.skep.drivers.contract.PoweredContract;
-import io.skep.drivers.support.Web;
-import io.skep.drivers.support.Wire;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import io.skep.plans.remote.CapacityException;
 import io.skep.plans.remote.Endpoint;
 import io.skep.plans.remote.HostTrust;
@@ -39,7 +39,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     private static final JsonMapper JSON = new JsonMapper();
 
     private final FakeDigitalOcean cloud = new FakeDigitalOcean();
-    private final Web web = new Web(Optional.empty());
+    private final HttpTransport web = JdkHttpTransport.forCloud(Optional.empty());
 
     DigitalOceanDriverTest() throws IOException {}
 
@@ -48,7 +48,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         cloud.close();
     }
 
-    private Driver driver(Wire wire) {
+    private Driver driver(HttpTransport wire) {
         return new DigitalOceanDriver(cloud.environment(), wire, Duration.ZERO);
     }
 

@@ -24,6 +24,7 @@ import io.skep.provision.engine.installer.registry.BundledEngine;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.engine.spec.KnownBadVersions;
 import io.skep.provision.engine.step.ChangeEngineUser;
+import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.provision.engine.step.ConfigureDrainedEngine;
 import io.skep.provision.engine.step.ConfigureEngine;
 import io.skep.provision.engine.step.InstallEngine;
@@ -212,6 +213,8 @@ public final class EngineType implements ResourceType {
                 ConfigureEngine.class,
                 "ConfigureDrainedEngine",
                 ConfigureDrainedEngine.class,
+                "CheckContainerStart",
+                CheckContainerStart.class,
                 "PreloadImages",
                 PreloadImages.class,
                 "PatchSystem",

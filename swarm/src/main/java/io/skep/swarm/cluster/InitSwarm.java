@@ -14,7 +14,6 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -54,8 +53,7 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
         } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
             throw taken("is in a swarm already (" + before.state() + ") " + before.trouble());
         }
-        Membership membership = Patience.until(
-                world,
+        Membership membership = world.poll(
                 LIMIT,
                 ObjectNames.shown(host) + ": the swarm it began has no leader",
                 () -> Optional.of(Membership.of(engine))

@@ -1,6 +1,7 @@
 package io.skep.swarm.cluster;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -8,7 +9,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
-import io.skep.swarm.manager.AddressRange;
 import java.util.Optional;
 
 /** Whether the subnets that overlays are cut from are somewhere on a host's network already; they cannot be changed later. */
@@ -26,12 +26,10 @@ final class PoolRoutes {
         CommandResult routes = window.look(host).look(ASK);
         for (String line : routes.out().lines().toList()) {
             String to = line.strip().split("\\s+", 2)[0];
-            Optional<AddressRange> route = AddressRange.parse(to);
+            Optional<Cidr> route = Cidr.parseIpv4(to);
             for (String pool : Values.textsOf(spec, "default_addr_pool")) {
                 if (route.isPresent()
-                        && AddressRange.parse(pool)
-                                .filter(route.get()::overlaps)
-                                .isPresent()) {
+                        && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
                             ObjectNames.shown(host) + ": default_addr_pool " + pool + " overlaps its route to " + to
                                     + " (" + line.strip() + "): nodes would no longer reach what is there, and the"

@@ -12,7 +12,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,8 +91,7 @@ final class SwarmCa {
     static Entries settled(ApplyContext world) throws RemoteException, InterruptedException {
         List<String> down = new ArrayList<>();
         try {
-            return Patience.until(
-                    world,
+            return world.poll(
                     LIMIT,
                     "the nodes have not all got the swarm's new root certificate",
                     () -> Managers.once(world, manager -> settled(manager, down)));

@@ -1,6 +1,7 @@
 package io.skep.swarm.manager;
 
 import io.skep.plans.apply.ReadContext;
+import io.skep.plans.hcl.net.Cidr;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
@@ -70,10 +71,13 @@ record HostAddresses(String host, List<On> all) {
         if (literal(text)) {
             return text;
         }
-        Optional<AddressRange> subnet = AddressRange.parse(text);
+        Optional<Cidr> subnet = Cidr.parseIpv4(text);
         Optional<String> found = all.stream()
                 .filter(each -> subnet.isPresent()
-                        ? subnet.get().holds(each.address()) && !each.enginesOwn()
+                        ? Cidr.parseIpv4(each.address())
+                                        .filter(subnet.get()::contains)
+                                        .isPresent()
+                                && !each.enginesOwn()
                         : each.device().equals(text))
                 .map(On::address)
                 .findFirst();

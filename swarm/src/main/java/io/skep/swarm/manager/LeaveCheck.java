@@ -20,8 +20,7 @@ public final class LeaveCheck {
     public static Optional<Membership> membership(ApplyContext world, Address host) throws InterruptedException {
         Duration limit = expectedToAnswer(world, host) ? RETURN : Duration.ZERO;
         try {
-            return Optional.of(Patience.until(
-                    world,
+            return Optional.of(world.poll(
                     limit,
                     host.label() + ": it did not answer",
                     () -> Optional.of(Membership.of(HostEngines.look(world, host)))));

@@ -12,7 +12,6 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineJson;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,8 +49,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         String present = RemoveDeposedNetwork.present(world, address);
         List<String> left = Managers.act(world, manager -> leave(manager, world, present));
         for (String service : left) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     "A service did not leave network " + ObjectNames.docker(address),
                     () -> Managers.once(world, manager -> settled(manager, service)));

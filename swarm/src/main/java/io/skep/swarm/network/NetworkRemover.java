@@ -11,7 +11,6 @@ import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,8 +49,7 @@ final class NetworkRemover {
         String name = ObjectNames.docker(address);
         List<String> removed = new ArrayList<>();
         boolean left = limit.equals(OF_UPDATES);
-        Patience.until(
-                world,
+        world.poll(
                 limit,
                 "Network " + name + " could not be removed",
                 () -> Optional.of(Managers.once(world, manager -> {
@@ -99,8 +97,7 @@ final class NetworkRemover {
 
     private static void waitOn(ApplyContext world, Address node, String name, String id) throws InterruptedException {
         try {
-            Patience.until(
-                    world,
+            world.poll(
                     ON_NODES,
                     ObjectNames.shown(node) + ": the network is still there",
                     () -> HostEngines.look(world, node)

@@ -91,13 +91,20 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
                                 .isEmpty());
     }
 
-    /** The acts of the change itself. */
-    List<Step> steps() {
+    /**
+     * The steps of the change itself.
+     *
+     * @param engineChecks prove that its engine works
+     */
+    List<Step> steps(List<Step> engineChecks) {
         Address address = change.address();
         Entries after = change.after();
         List<Step> steps = new ArrayList<>();
         if (mayBeLocked()) {
             steps.add(new UnlockNode(address));
+        }
+        if (needsEngineCheck()) {
+            steps.addAll(engineChecks);
         }
         String role = Values.textOf(after, "role").orElse("");
         if (role.equals(NodeDocument.MANAGER)
@@ -125,6 +132,13 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
                 || (planned.seen(address) instanceof Observed.Present(Entries _, Entries outputs)
                         ? PreDrainSnapshot.in(outputs).isPresent()
                         : planned.begun(address));
+    }
+
+    /** An engine that the plan restarts is checked by its own steps. That does not cover a reboot by the driver, in this run or an unfinished one. */
+    private boolean needsEngineCheck() {
+        Address address = change.address();
+        return EngineOutage.of(planned.change(address.as(EngineOutage.HOST))).isPresent()
+                || (isChecked() && !EngineOutage.comes(planned, address));
     }
 
     /** Whether it is locked, or may be once its engine or host has been changed. */

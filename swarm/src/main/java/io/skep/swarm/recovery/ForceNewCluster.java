@@ -13,7 +13,6 @@ import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.manager.ForcedCluster;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,8 +46,7 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.act(world, host);
         // An engine that does not yet take itself for a manager must not be asked: it would answer nobody any more.
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT,
                 ObjectNames.shown(host) + ": its engine does not take itself for a manager",
                 () -> Optional.of(unlocked(Membership.of(engine))).filter(Membership::manager));
@@ -59,8 +57,7 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
         } else {
             refuseOthers(engine, before);
         }
-        Membership after = Patience.until(
-                world,
+        Membership after = world.poll(
                 LIMIT,
                 ObjectNames.shown(host) + ": the swarm still has no leader",
                 () -> Optional.of(Membership.of(engine)).filter(now -> now.manager() && !now.leaderless()));

@@ -10,7 +10,6 @@ import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -46,8 +45,7 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.act(world, host);
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 ObjectNames.shown(host) + ": the entries of lost nodes were not removed",
                 () -> Optional.of(removed(world, engine)));

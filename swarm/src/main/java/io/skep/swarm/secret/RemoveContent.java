@@ -10,7 +10,6 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,8 +41,7 @@ public record RemoveContent(Address address) implements Step {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
             return Entries.NONE;
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 "The " + address.kind() + " " + ObjectNames.docker(address) + " is still used",
                 () -> Managers.once(world, manager -> remove(manager, world, address, kept)));

@@ -10,7 +10,6 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.service.spec.Services;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,8 +44,7 @@ public record RemoveService(Address address) implements Step {
         }
         Optional<String> id = Managers.act(world, manager -> remove(manager, world));
         if (id.isPresent()) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     "Tasks of the removed service " + ObjectNames.docker(address) + " did not stop",
                     () -> Managers.once(world, manager -> stopped(manager, id.get())));

@@ -11,7 +11,6 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.engineapi.EngineError;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
@@ -37,8 +36,7 @@ public record RemoveVolume(Address address) implements Step {
             return Entries.NONE;
         }
         String name = ObjectNames.docker(address);
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 "Volume " + name + " could not be removed",
                 () -> Managers.once(world, manager -> remove(manager, world, name)));

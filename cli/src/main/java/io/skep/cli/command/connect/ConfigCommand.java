@@ -1,6 +1,7 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.TlsEngine;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+        TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         skep.around()
                 .out()
                 .println(io.skep.plans.remote.Command.quoted(List.of(

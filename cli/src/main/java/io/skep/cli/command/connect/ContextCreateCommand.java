@@ -1,7 +1,7 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.DockerContexts;
 import io.skep.cli.access.TlsEngine;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.state.State;
@@ -43,11 +43,11 @@ public final class ContextCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
-        TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+        TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
         String topology =
                 skep.state().map(State::topology).orElseThrow(() -> new UserError("No state exists yet. Run `skep apply` first."));
         String chosen = name == null ? topology + "-" + engine.name() : name;
-        new DockerContexts(skep).create(chosen, engine);
+        TlsEngines.contexts(skep).create(chosen, engine);
         skep.around()
                 .out()
                 .println("Created Docker context \"" + chosen + "\". To use it, run:\n  docker context use " + chosen);

@@ -1,6 +1,6 @@
 package io.skep.cli.command.connect;
 
-import io.skep.cli.access.DockerContexts;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import java.util.concurrent.Callable;
@@ -26,7 +26,7 @@ public final class ContextRmCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         SkepCommand skep = SkepCommand.of(spec);
-        new DockerContexts(skep).remove(name);
+        TlsEngines.contexts(skep).remove(name);
         skep.around().out().println("Removed Docker context \"" + name + "\".");
         return ExitCode.SUCCESS.number();
     }

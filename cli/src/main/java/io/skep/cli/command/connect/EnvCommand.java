@@ -1,6 +1,7 @@
 package io.skep.cli.command.connect;
 
 import io.skep.cli.access.TlsEngine;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.SkepCommand;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.ShellSyntax;
@@ -60,7 +61,7 @@ public final class EnvCommand implements Callable<Integer> {
                 out.println(chosen.unset(name));
             }
         } else {
-            TlsEngine engine = TlsEngine.of(skep, Optional.ofNullable(host), Optional.ofNullable(client));
+            TlsEngine engine = TlsEngines.find(skep, Optional.ofNullable(host), Optional.ofNullable(client));
             out.println(chosen.set("DOCKER_TLS_VERIFY", "1"));
             out.println(chosen.set("DOCKER_HOST", engine.endpoint()));
             out.println(chosen.set("DOCKER_CERT_PATH", engine.files().toString()));

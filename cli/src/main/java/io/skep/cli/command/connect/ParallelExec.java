@@ -17,28 +17,28 @@ import java.util.concurrent.Semaphore;
  *
  * @param limit the maximum number of hosts on which the command runs at once
  */
-record ParallelExec(HostAccess reach, int limit) {
+public record ParallelExec(HostAccess reach, int limit) {
 
     /** The result on one host: an exit code, or the reason why there is none. */
-    record Ending(Address host, Optional<Integer> exit, String why) {
-        boolean ok() {
+    public record Ending(Address host, Optional<Integer> exit, String why) {
+        public boolean ok() {
             return exit.filter(status -> status == 0).isPresent();
         }
 
         /** Returns a short description, such as {@code exit code 3} or {@code no route to host}. */
-        String words() {
+        public String words() {
             return exit.map(status -> status == 0 ? "done" : "exit code " + status)
                     .orElse(why);
         }
     }
 
     /** Receives output lines. Called from several threads. */
-    interface Hearing {
+    public interface Hearing {
         void line(Address host, boolean err, String text);
     }
 
     /** Runs the command on all hosts and waits for it to finish. Returns the results, sorted by host. */
-    List<Ending> run(Collection<Address> hosts, Command command, Hearing hearing) throws InterruptedException {
+    public List<Ending> run(Collection<Address> hosts, Command command, Hearing hearing) throws InterruptedException {
         Map<Address, Ending> endings = new ConcurrentSkipListMap<>();
         Semaphore places = new Semaphore(limit);
         List<Thread> threads = new ArrayList<>();

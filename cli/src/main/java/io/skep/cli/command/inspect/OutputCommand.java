@@ -1,7 +1,6 @@
 package io.skep.cli.command.inspect;
 
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.Suggestions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.terminal.JsonWriter;
 import io.skep.cli.view.diff.OutputView;
@@ -9,6 +8,7 @@ import io.skep.cli.view.plan.PlanJson;
 import io.skep.cli.view.plan.PlanJsonValues;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.NameSuggester;
 import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
@@ -83,7 +83,7 @@ public final class OutputCommand implements Callable<Integer> {
     private static Value one(String wanted, SortedMap<String, Value> outputs) {
         Value value = outputs.get(wanted);
         if (value == null) {
-            throw new UserError("Output \"" + wanted + "\" not found." + Suggestions.to(wanted, outputs.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Run `skep output` to see all outputs."));
+            throw new UserError("Output \"" + wanted + "\" not found." + NameSuggester.closest(wanted, outputs.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Run `skep output` to see all outputs."));
         }
         return value;
     }

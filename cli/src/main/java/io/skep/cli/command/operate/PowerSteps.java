@@ -11,6 +11,7 @@ import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Values;
+import io.skep.provision.engine.step.CheckContainerStart;
 import io.skep.swarm.manager.Cluster;
 import io.skep.swarm.node.ShutdownPlan;
 import io.skep.swarm.node.drain.DrainOperations;
@@ -98,6 +99,7 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
             PowerHost on = power(host, Power.ON);
             steps.addAll(List.of(power(host, Power.OFF), on, new AwaitSsh(host, on.name())));
             if (member(host)) {
+                steps.add(new CheckContainerStart(node));
                 steps.addAll(ShutdownPlan.after(node, mayHaveTasks(node)));
             }
         }

@@ -3,6 +3,7 @@ package io.skep.cli.command.operate;
 import io.skep.cli.operation.SwarmOperationRunner;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
+import io.skep.cli.simulation.SimulatedEndpoint;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.plans.core.encryption.StateEncryption;
 import io.skep.plans.core.refresh.RefreshResult;
@@ -56,7 +57,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         StateEncryption sealing = work.keeping().sealing();
         if (!sealing.seals()) {
             throw new UserError("A backup holds the swarm's keys and secrets, so it is only written encrypted. Give a"
-                    + " passphrase with SKEP_STATE_PASSPHRASE, or a key in the topology: docs/state.md.");
+                    + " passphrase with SKEP_STATE_PASSPHRASE, or a key in the topology: docs/guides/state.md.");
         }
         if (out != null) {
             BackupFile.refuseExisting(work.skep().directory().resolve(out));
@@ -68,7 +69,8 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         try {
             BackupSource source =
                     BackupSource.of(operating.survey(state.get()).window(), Optional.ofNullable(host), operating.now());
-            refuseAlone(source, work.skep().typed());
+            source.requireSafeToStop(alone, work.skep().typed());
+            refuseSimulated(state.get(), source.address().as("host"));
             String typed = typed(work);
             Optional<ExitCode> failed = operating.carriedOut(
                     RecoveryOperations.backup(source.address(), source.facts().node(), operating.stamp(), alone), typed);
@@ -83,6 +85,17 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         }
     }
 
+    /** A simulated swarm has no Raft files to archive or unpack. */
+    static void refuseSimulated(State state, Address host) {
+        if (state.recorded(host)
+                .filter(recorded -> SimulatedEndpoint.is(recorded.outputs()))
+                .isPresent()) {
+            throw new UserError(
+                    "Host " + host.label()
+                            + " is simulated, and a simulated swarm cannot be backed up or restored. Nothing was changed. Use hosts that run a real Docker Engine.");
+        }
+    }
+
     /** The command as it was typed. */
     private String typed(CommandSession work) {
         return work.skep().typed() + " swarm backup" + (out == null ? "" : " -out=" + out)
@@ -94,19 +107,6 @@ public final class SwarmBackupCommand implements Callable<Integer> {
                 + " may be there still. It holds the swarm's keys: the next backup of that manager removes it, or you do.";
     }
 
-    private void refuseAlone(BackupSource source, String typed) {
-        if (source.managers() < 3 && !alone) {
-            throw new UserError("The swarm has " + source.managers()
-                    + (source.managers() == 1 ? " manager" : " managers")
-                    + ": while the engine of one is stopped for a backup there is no majority, and what runs on it"
-                    + " stops. To have it done all the same, type: " + typed + " swarm backup -without-majority");
-        }
-        if (source.managers() < 3 && source.facts().autolocked()) {
-            throw new UserError("The swarm is autolocked and has " + source.managers()
-                    + " managers: nobody could unlock one whose engine was stopped. Nothing was done.");
-        }
-    }
-
     private ExitCode fetched(CommandSession work, SwarmOperationRunner operating, BackupSource source, StateEncryption sealing, String typed)
             throws RemoteException, InterruptedException {
         State state = work.store().load().orElseThrow();
@@ -115,26 +115,20 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         Path file = out == null
                 ? work.ownFolder().resolve("backups").resolve(state.topology() + "-" + operating.stamp() + ".backup")
                 : work.skep().directory().resolve(out);
-        byte[] archive;
+        int bytes;
         try {
-            archive = survey.window()
-                    .look(address.as("host"))
-                    .download(RecoveryOperations.archive(source.root()))
-                    .orElseThrow(() -> new RemoteException(address.label() + ": the archive is gone already", true));
-            BackupFile backup = new BackupFile(source.with(archive), archive);
-            backup.check("The archive that " + address.label() + " made");
-            backup.write(file, sealing);
-            BackupFile.read(file, sealing);
+            bytes = source.download(survey.window(), file, sealing);
         } catch (RemoteException | RuntimeException failed) {
             operating.say(mayStay(source));
             throw failed;
         }
         Optional<ExitCode> failed = operating.carriedOut(RecoveryOperations.fetched(address), typed);
         failed.ifPresent(_ -> operating.say(mayStay(source)));
-        operating.say("\nBackup of " + source.facts().cluster() + ", " + archive.length / 1024
-                + " kB, encrypted and read back: " + work.skep().seenFromShell(file));
+        operating.say("\nBackup of " + source.facts().cluster() + ", " + bytes / 1024 + " kB, encrypted and read back: "
+                + work.skep().seenFromShell(file));
         if (source.facts().autolocked()) {
-            operating.say("The swarm is autolocked, so skep swarm restore refuses this backup: docs/disasters.md.");
+            operating.say(
+                    "The swarm is autolocked, so skep swarm restore refuses this backup: docs/guides/disaster-recovery.md.");
         }
         return failed.orElse(ExitCode.SUCCESS);
     }

@@ -5,14 +5,12 @@ import io.skep.cli.report.ConfirmationPrompt;
 import io.skep.cli.session.CommandSession;
 import io.skep.cli.session.SessionOptions;
 import io.skep.cli.terminal.ExitCode;
-import io.skep.plans.apply.ReadContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.core.refresh.RefreshResult;
 import io.skep.plans.core.state.State;
-import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
-import io.skep.swarm.manager.Cluster;
+import io.skep.swarm.manager.HostLookup;
 import io.skep.swarm.recovery.BackupFile;
 import io.skep.swarm.recovery.BackupMetadata;
 import io.skep.swarm.recovery.RecoveryOperations;
@@ -66,11 +64,13 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         if (state.isEmpty()) {
             return ExitCode.FAILED;
         }
-        refuse(backup.facts(), state.get());
+        backup.facts().requireRestorable(state.get());
         String typed = work.skep().typed() + " swarm restore " + file + " -host='" + host + "' -disaster";
         try {
             RefreshResult survey = operating.survey(state.get());
-            refuseOther(backup.facts(), survey.window());
+            backup.facts().requireSameSwarm(survey.window());
+            HostLookup.among(survey.window().outputs("host").keySet(), String.valueOf(host))
+                    .ifPresent(found -> SwarmBackupCommand.refuseSimulated(state.get(), found));
             RestoreTarget destination = RestoreTarget.of(
                     survey.window(), String.valueOf(host), backup.facts().sha256());
             operating.say(told(backup.facts(), destination.host()));
@@ -95,27 +95,6 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
         } catch (RemoteException silent) {
             operating.say("Nothing was restored: " + silent.getMessage());
             return ExitCode.FAILED;
-        }
-    }
-
-    private static void refuse(BackupMetadata facts, State state) {
-        if (!facts.lineage().equals(state.lineage())) {
-            throw new UserError("The backup is of the swarm of another state (lineage " + facts.lineage()
-                    + ", topology " + facts.topology() + "), whose mark its objects bear. Bring that state back first:"
-                    + " a copy by skep state push, or by skep recover -lineage=" + facts.lineage() + ".");
-        }
-        if (facts.autolocked()) {
-            throw new UserError("The backup is of an autolocked swarm, and no engine can go on from one alone"
-                    + " (moby/moby#36852). Turn autolock off before a backup is taken, and on again after it.");
-        }
-    }
-
-    private static void refuseOther(BackupMetadata facts, ReadContext window) {
-        Optional<String> other = Cluster.id(window).filter(id -> !id.equals(facts.cluster()));
-        if (other.isPresent()) {
-            throw new UserError("The backup is of the swarm " + facts.cluster() + ", but the recorded one is "
-                    + other.get() + ", which was begun later. To go back to the older one, bring the state of that time"
-                    + " back first: skep state push COPY.");
         }
     }
 

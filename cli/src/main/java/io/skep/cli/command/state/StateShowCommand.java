@@ -1,7 +1,6 @@
 package io.skep.cli.command.state;
 
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.Suggestions;
 import io.skep.cli.terminal.AnsiStyle;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.plan.StateView;
@@ -9,6 +8,7 @@ import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.state.State;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.resource.Address;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -43,6 +43,6 @@ public final class StateShowCommand implements Callable<Integer> {
     }
 
     private UserError unknown(SortedMap<Address, ResourceState> resources) {
-        return new UserError(wanted + " is not in the state." + Suggestions.to(wanted, resources.keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
+        return new UserError(wanted + " is not in the state." + NameSuggester.closest(wanted, resources.keySet().stream().map(Address::toString).toList()).map(close -> " Did you mean " + close + "?").orElse(" Run `skep state list` to see what is."));
     }
 }

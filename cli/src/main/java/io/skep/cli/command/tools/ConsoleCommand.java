@@ -17,14 +17,13 @@ import io.skep.plans.hcl.diagnostic.Diagnostics;
 import io.skep.plans.hcl.diagnostic.Sources;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.SourceFile;
+import io.skep.plans.text.UserFiles;
 import io.skep.plans.text.eval.function.Functions;
 import io.skep.plans.text.value.OpaqueValues;
 import io.skep.plans.text.value.Value;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -58,22 +57,23 @@ public final class ConsoleCommand implements Callable<Integer> {
                 .expressions(skep.directory(), variables.given(skep.directory()));
         problems.forEach(each -> around.err().println(text.render(each)));
         boolean failed = problems.hasErrors();
-        BufferedReader lines = new BufferedReader(new InputStreamReader(around.in(), StandardCharsets.UTF_8));
         Optional<State> state = skep.state();
-        while (true) {
-            if (terminal.reads()) {
-                around.out().print("> ");
-                around.out().flush();
-            }
-            String line = lines.readLine();
-            if (line == null || line.strip().equals("exit")) {
-                break;
-            }
+        prompt(terminal);
+        BufferedReader lines = UserFiles.reader(around.in());
+        for (String line = lines.readLine(); line != null && !line.strip().equals("exit"); line = lines.readLine()) {
             if (!line.isBlank()) {
                 failed |= !answered(expressions.answer(new SourceFile("(console)", line)), state, text);
             }
+            prompt(terminal);
         }
         return (failed && !terminal.reads() ? ExitCode.FAILED : ExitCode.SUCCESS).number();
+    }
+
+    private void prompt(Terminal terminal) {
+        if (terminal.reads()) {
+            skep.around().out().print("> ");
+            skep.around().out().flush();
+        }
     }
 
     private boolean answered(ExpressionSession.Answer answer, Optional<State> state, DiagnosticRenderer text) {

@@ -1,7 +1,6 @@
 package io.skep.cli.command.tools;
 
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.Suggestions;
 import io.skep.cli.terminal.ExitCode;
 import io.skep.cli.view.FieldsView;
 import io.skep.plans.core.config.BlockType;
@@ -9,6 +8,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.schema.Attribute;
 import io.skep.plans.schema.Nested;
 import io.skep.plans.schema.Schema;
+import io.skep.plans.text.value.NameSuggester;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +97,6 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private static UserError unknown(String word, String within, Collection<String> known) {
-        return new UserError("\"" + word + "\" is not a block or field in " + within + "." + Suggestions.to(word, known).map(near -> " Did you mean \"" + near + "\"?").orElse("") + " Valid names: " + String.join(", ", known));
+        return new UserError("\"" + word + "\" is not a block or field in " + within + "." + NameSuggester.closest(word, known).map(near -> " Did you mean \"" + near + "\"?").orElse("") + " Valid names: " + String.join(", ", known));
     }
 }

@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds, reads and formats the files that {@code skep fmt} operates on. */
-final class FormatTargets {
-    static final String VARIABLES = ".skepvars";
+public final class FormatTargets {
+    public static final String VARIABLES = ".skepvars";
     private static final String TOPOLOGY = ".hcl";
 
     /**
@@ -31,7 +31,7 @@ final class FormatTargets {
      * @param written the file's original content, including any byte order mark
      * @param formatted the formatted content, or empty if the file has errors
      */
-    record Outcome(SourceFile source, String written, Optional<String> formatted, List<Diagnostic> problems) {}
+    public record Outcome(SourceFile source, String written, Optional<String> formatted, List<Diagnostic> problems) {}
 
     private FormatTargets() {}
 
@@ -39,7 +39,7 @@ final class FormatTargets {
      * Returns the given files and the files in the given directories, sorted by name. Without targets, returns the
      * files in the working directory.
      */
-    static SortedSet<Path> below(Path folder, Collection<String> targets, boolean recursive) {
+    public static SortedSet<Path> below(Path folder, Collection<String> targets, boolean recursive) {
         SortedSet<Path> found = new TreeSet<>();
         Collection<String> wanted = targets.isEmpty() ? List.of("") : targets;
         for (String target : wanted) {
@@ -79,7 +79,7 @@ final class FormatTargets {
         return file.toString().endsWith(TOPOLOGY) || file.toString().endsWith(VARIABLES);
     }
 
-    static Outcome format(Path file, String name) {
+    public static Outcome format(Path file, String name) {
         try {
             return format(name, UserFiles.bytes(file));
         } catch (IOException failed) {
@@ -88,7 +88,7 @@ final class FormatTargets {
     }
 
     /** Formats a file that has already been read. */
-    static Outcome format(SourceFile source) {
+    public static Outcome format(SourceFile source) {
         return format(source, source.text());
     }
 
@@ -105,7 +105,7 @@ final class FormatTargets {
         return new Outcome(source, written, formatted, problems.list());
     }
 
-    static SourceFile read(InputStream input) {
+    public static SourceFile read(InputStream input) {
         try {
             return new SourceFile("<stdin>", text("<stdin>", UserFiles.bytes(input)));
         } catch (IOException failed) {

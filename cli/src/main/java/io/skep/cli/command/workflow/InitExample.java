@@ -1,10 +1,10 @@
 package io.skep.cli.command.workflow;
 
 import io.skep.cli.context.SkepCommand;
-import io.skep.cli.context.Suggestions;
 import io.skep.cli.init.Example;
 import io.skep.cli.init.ExampleWriter;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.text.value.NameSuggester;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ record InitExample(SkepCommand skep) {
 
     private static UserError unknown(String name) {
         List<String> names = Example.ALL.stream().map(Example::name).toList();
-        String suggestion = Suggestions.to(name, names)
+        String suggestion = NameSuggester.closest(name, names)
                 .map(closest -> " Did you mean \"" + closest + "\"?")
                 .orElse("");
         return new UserError("Example \"" + name + "\" does not exist." + suggestion + "\n\n" + catalog());

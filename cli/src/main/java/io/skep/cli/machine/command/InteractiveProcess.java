@@ -1,6 +1,6 @@
 package io.skep.cli.machine.command;
 
-import io.skep.cli.machine.store.MachineError;
+import io.skep.cli.machine.args.MachineError;
 import java.io.IOException;
 import java.util.List;
 

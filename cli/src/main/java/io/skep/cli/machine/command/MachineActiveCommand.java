@@ -1,9 +1,9 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineState;
-import io.skep.cli.machine.store.MachineError;
 import java.util.List;
 
 /** {@code active}: the machine that DOCKER_HOST leads to. */

@@ -27,6 +27,6 @@ public interface MachineCommand {
         return true;
     }
 
-    /** Does it; fails with {@link io.skep.cli.machine.store.MachineError}. */
+    /** Does it; fails with {@link io.skep.cli.machine.args.MachineError}. */
     void run(MachineInvocation call) throws InterruptedException;
 }

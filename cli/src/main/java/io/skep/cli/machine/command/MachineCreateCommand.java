@@ -1,14 +1,16 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.ParsedArguments;
-import io.skep.cli.machine.host.HostDriver;
+import io.skep.cli.machine.host.DriverMapping;
 import io.skep.cli.machine.host.InstallUrlOption;
 import io.skep.cli.machine.host.LegacySwarmOptions;
+import io.skep.cli.machine.host.MachineLifecycle;
+import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,7 @@ public final class MachineCreateCommand implements MachineCommand {
     }
 
     /** The driver that the words name: its own options are known only then. */
-    public HostDriver driverOf(MachineInvocation call) {
+    public DriverMapping driverOf(MachineInvocation call) {
         List<String> words = call.typed().words();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
@@ -92,8 +94,15 @@ public final class MachineCreateCommand implements MachineCommand {
     public void run(MachineInvocation call) throws InterruptedException {
         ParsedArguments typed = call.typed();
         String name = name(call);
-        try (HostDriver driver = call.drivers().named(typed.text("driver"))) {
-            make(call, driver, name);
+        MachineConfig machine;
+        boolean hasSsh;
+        try (DriverMapping mapping = call.drivers().named(typed.text("driver"))) {
+            machine = machine(call, name, mapping);
+            hasSsh = mapping.hasSsh();
+            createHost(call, mapping, machine);
+        }
+        if (hasSsh) {
+            provision(call, machine);
         }
         call.out()
                 .println(
@@ -101,21 +110,31 @@ public final class MachineCreateCommand implements MachineCommand {
                                 + call.program() + " env " + name);
     }
 
-    private static void make(MachineInvocation call, HostDriver driver, String name) throws InterruptedException {
-        MachineConfig machine = machine(call, name, driver);
+    private static void createHost(MachineInvocation call, DriverMapping mapping, MachineConfig machine) throws InterruptedException {
         LegacyCreateOptions.warn(call);
         new StoreCertificates(call).prepare();
         call.out().println("Running pre-create checks...");
         call.out().flush();
-        if (driver.reached()) {
+        if (mapping.hasSsh()) {
             LegacySwarmOptions.check(machine);
         }
-        driver.check(machine);
+        MachineLifecycle lifecycle = new MachineLifecycle(call, mapping, machine);
+        lifecycle.check();
         call.store().save(machine);
         call.out().println("Creating machine...");
         call.out().flush();
-        driver.create(call, machine);
-        call.store().save(machine);
+        mapping.importFiles(machine);
+        lifecycle.create();
+    }
+
+    private static void provision(MachineInvocation call, MachineConfig machine) throws InterruptedException {
+        call.out().println("Waiting for SSH to be available...");
+        call.out().flush();
+        new StoreCertificates(call).copyTo(machine);
+        new MachineProvisioner(call, machine).apply();
+        call.out().println("Checking connection to Docker...");
+        call.drivers().checkedUrl(machine, false);
+        call.out().println("Docker is up and running!");
     }
 
     private static String name(MachineInvocation call) {
@@ -145,7 +164,7 @@ public final class MachineCreateCommand implements MachineCommand {
     }
 
     /** A machine as it is recorded before anything is made. */
-    static MachineConfig machine(MachineInvocation call, String name, HostDriver driver) {
+    static MachineConfig machine(MachineInvocation call, String name, DriverMapping mapping) {
         ParsedArguments typed = call.typed();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("IPAddress", "");
@@ -157,7 +176,8 @@ public final class MachineCreateCommand implements MachineCommand {
         fields.put("SwarmMaster", typed.truth("swarm-master"));
         fields.put("SwarmHost", typed.truth("swarm-master") ? typed.text("swarm-host") : "");
         fields.put("SwarmDiscovery", typed.truth("swarm-master") ? typed.text("swarm-discovery") : "");
-        fields.putAll(driver.fields(typed));
-        return MachineConfig.of(name, driver.name(), fields, HostOptions.of(call, name));
+        MachineConfig machine = MachineConfig.of(name, typed.text("driver"), fields, HostOptions.of(call, name));
+        mapping.configure(machine, typed);
+        return machine;
     }
 }

@@ -1,10 +1,10 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

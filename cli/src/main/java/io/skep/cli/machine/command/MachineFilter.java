@@ -2,10 +2,10 @@ package io.skep.cli.machine.command;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.failure.UserError;
 import java.time.Duration;
 import java.util.ArrayList;

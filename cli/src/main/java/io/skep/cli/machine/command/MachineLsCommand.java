@@ -1,8 +1,8 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.cli.machine.template.GoTemplate;
 import io.skep.cli.machine.template.GoTemplateException;
 import java.util.ArrayList;

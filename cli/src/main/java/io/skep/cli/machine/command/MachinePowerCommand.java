@@ -1,10 +1,10 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.host.HostDriver;
+import io.skep.cli.machine.host.MachineLifecycle;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.util.Locale;
 
 /** {@code start}, {@code stop}, {@code kill} and {@code restart}. */
@@ -57,27 +57,27 @@ public record MachinePowerCommand(Act act) implements MachineCommand {
     private void power(MachineInvocation call, MachineConfig machine) throws InterruptedException {
         call.out().println(act.doing + " \"" + machine.name() + "\"...");
         call.out().flush();
-        HostDriver driver = call.drivers().made(machine);
+        MachineLifecycle lifecycle = call.drivers().lifecycle(machine);
         switch (act) {
             case START -> {
-                refuseWhen(MachineState.RUNNING, "running", driver, machine);
-                driver.start(machine);
+                refuseWhen(MachineState.RUNNING, "running", lifecycle, machine);
+                lifecycle.start();
             }
             case STOP -> {
-                refuseWhen(MachineState.STOPPED, "stopped", driver, machine);
-                driver.stop(machine);
+                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                lifecycle.stop();
             }
             case KILL -> {
-                refuseWhen(MachineState.STOPPED, "stopped", driver, machine);
-                driver.kill(machine);
+                refuseWhen(MachineState.STOPPED, "stopped", lifecycle, machine);
+                lifecycle.kill();
             }
-            case RESTART -> driver.restart(call, machine);
+            case RESTART -> lifecycle.restart();
         }
         call.out().println("Machine \"" + machine.name() + "\" " + act.done + ".");
     }
 
-    private static void refuseWhen(MachineState state, String word, HostDriver driver, MachineConfig machine) {
-        if (driver.state(machine) == state) {
+    private static void refuseWhen(MachineState state, String word, MachineLifecycle lifecycle, MachineConfig machine) {
+        if (lifecycle.state() == state) {
             throw MachineError.failed("Machine \"" + machine.name() + "\" is already " + word + ".");
         }
     }

@@ -19,7 +19,7 @@ public final class MachineProvisionCommand implements MachineCommand {
     @Override
     public void run(MachineInvocation call) throws InterruptedException {
         ParallelMachineAction.of(call, machine -> {
-            call.drivers().made(machine).finish(machine);
+            call.drivers().lifecycle(machine).create();
             new MachineProvisioner(call, machine).apply();
             new StoreCertificates(call).copyTo(machine);
         });

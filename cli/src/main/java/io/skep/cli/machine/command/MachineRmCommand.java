@@ -1,10 +1,10 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.YesNoPrompt;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.failure.UserError;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -64,11 +64,11 @@ public final class MachineRmCommand implements MachineCommand {
         wrong.forEach(call.err()::println);
     }
 
-    private static void remove(MachineInvocation call, String name, boolean force, List<String> wrong) throws InterruptedException {
+    private static void remove(MachineInvocation call, String name, boolean force, List<String> wrong) {
         boolean removed = false;
         try {
             MachineConfig machine = call.own(name);
-            call.drivers().made(machine).remove(call, machine);
+            call.drivers().lifecycle(machine).remove();
             removed = true;
         } catch (MachineError | UserError error) {
             wrong.add("Error removing host \"" + name + "\": " + error.getMessage());

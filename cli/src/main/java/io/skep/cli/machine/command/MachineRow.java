@@ -1,11 +1,11 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.LegacySwarmOptions;
 import io.skep.cli.machine.host.MachineLook;
 import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

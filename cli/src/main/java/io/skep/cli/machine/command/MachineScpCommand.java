@@ -1,8 +1,8 @@
 package io.skep.cli.machine.command;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
-import io.skep.cli.machine.store.MachineError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

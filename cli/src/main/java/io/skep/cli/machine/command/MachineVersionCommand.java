@@ -1,9 +1,9 @@
 package io.skep.cli.machine.command;
 
 import io.skep.cli.machine.DockerMachine;
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 
 /** {@code version}: of the tool, or of a machine's engine. */
 public final class MachineVersionCommand implements MachineCommand {

@@ -1,6 +1,6 @@
 package io.skep.cli.machine.host;
 
-import io.skep.cli.machine.store.MachineError;
+import io.skep.cli.machine.args.MachineError;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -114,7 +114,7 @@ final class EngineFlags {
             if (GONE.contains(name)) {
                 throw MachineError.failed(
                         "--engine-opt " + option + ": engines since 23.0 do not start with " + name
-                                + ". Overlay networks need swarm mode now: leave the option out, and see docs/legacy-swarm.md.");
+                                + ". Overlay networks need swarm mode now: leave the option out, and see docs/guides/legacy-swarm.md.");
             }
             if (OURS.contains(name)) {
                 throw MachineError.failed("--engine-opt " + option

@@ -1,7 +1,7 @@
 package io.skep.cli.machine.host;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.skep.cli.machine.host;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.drivers.LocalMutex;
 import io.skep.plans.remote.RemoteException;
 import io.skep.provision.tls.StoreAuthority;

@@ -3,11 +3,12 @@ package io.skep.cli.machine.host;
 import io.skep.cli.access.SshConfig;
 import io.skep.cli.access.SshSyntax;
 import io.skep.cli.access.TlsEngine;
+import io.skep.cli.access.TlsEngines;
 import io.skep.cli.context.Checkout;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.context.SkepCommand;
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.failure.UserError;
 import io.skep.plans.local.LocalPaths;
@@ -125,7 +126,7 @@ public final class TopologyMachines implements MachineLook {
 
     private TlsEngine engine(MachineConfig machine) {
         try {
-            return TlsEngine.of(skep, Optional.of(machine.name()), Optional.empty());
+            return TlsEngines.find(skep, Optional.of(machine.name()), Optional.empty());
         } catch (UserError none) {
             throw MachineError.failed(String.valueOf(none.getMessage()));
         }

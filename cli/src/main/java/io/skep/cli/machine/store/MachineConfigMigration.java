@@ -1,5 +1,6 @@
 package io.skep.cli.machine.store;
 
+import io.skep.cli.machine.args.MachineError;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.skep.cli.machine.store;
 
+import io.skep.cli.machine.args.MachineError;
 import io.skep.plans.core.format.AtomicFile;
 import io.skep.plans.local.LocalDirectory;
 import java.io.IOException;

@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.cli.context.CommandContext;
 import io.skep.cli.machine.Desk;
 import io.skep.cli.machine.DockerMachine;
+import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.args.MachineUsageException;
 import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.DesiredEngine;
-import io.skep.cli.machine.host.HostDriver;
-import io.skep.cli.machine.host.HostDrivers;
+import io.skep.cli.machine.host.DriverMapping;
+import io.skep.cli.machine.host.MachineDrivers;
 import io.skep.cli.machine.host.MachineTopology;
 import io.skep.cli.machine.store.MachineConfig;
-import io.skep.cli.machine.store.MachineError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,12 +196,13 @@ class TopologyOfMachineTest {
     }
 
     private String topology(String... options) throws MachineUsageException {
-        List<String> words = new ArrayList<>(List.of("--generic-ip-address", "127.0.0.1"));
+        List<String> words = new ArrayList<>(List.of("-d", "generic", "--generic-ip-address", "127.0.0.1"));
         words.addAll(List.of(options));
         CommandContext around = new Desk(store).around();
         ParsedArguments globals = ParsedArguments.of(DockerMachine.GLOBALS, List.of(), around.environment(), false);
         MachineCreateCommand create = new MachineCreateCommand();
-        HostDriver driver = new HostDrivers(new MachineInvocation("", globals, create, globals, List.of(), around, Optional.empty()))
+        DriverMapping driver = new MachineDrivers(
+                        new MachineInvocation("", globals, create, globals, List.of(), around, Optional.empty()))
                 .named("generic");
         List<MachineFlag> flags = new ArrayList<>(create.flags());
         flags.addAll(driver.flags());
@@ -210,7 +211,7 @@ class TopologyOfMachineTest {
         MachineConfig machine = MachineCreateCommand.machine(call, "web.1", driver);
         return new MachineTopology(
                         machine,
-                        driver.access(machine),
+                        call.drivers().of(machine).access(machine),
                         List.of(Path.of("/certs/ca.pem"), Path.of("/certs/ca-key.pem")),
                         Path.of("/store"),
                         "again",

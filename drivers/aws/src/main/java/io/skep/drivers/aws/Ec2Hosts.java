@@ -44,7 +44,8 @@ final class Ec2Hosts {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
                 DefaultCredentialsProvider.builder().build(),
-                Patience.USUAL));
+                Ec2Region.STATE_CHANGE,
+                Ec2Region.CONSISTENCY));
     }
 
     Optional<Found> find(Site site, HostTag tag) throws RemoteException, InterruptedException {

@@ -84,12 +84,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
     }
 
     private Optional<Instance> appearing() throws RemoteException, InterruptedException {
-        Optional<Instance> there = new Ec2Instances(cloud).of(tag);
-        for (int tries = 1; there.isEmpty() && tries < cloud.patience().triesForNew(); tries++) {
-            cloud.patience().pause();
-            there = new Ec2Instances(cloud).of(tag);
-        }
-        return there;
+        return cloud.consistency().poll(() -> new Ec2Instances(cloud).of(tag));
     }
 
     private RunInstancesRequest request(Image image, Ec2Placement place, List<String> groups) {

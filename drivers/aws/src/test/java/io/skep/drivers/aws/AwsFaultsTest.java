@@ -214,7 +214,8 @@ class AwsFaultsTest {
                 () -> {
                     throw SdkClientException.create("none in the chain");
                 },
-                Patience.USUAL);
+                Ec2Region.STATE_CHANGE,
+                Ec2Region.CONSISTENCY);
         Driver driver = new AwsDriver(() -> new Ec2Hosts(nobody));
 
         assertThatThrownBy(() -> driver.find(site(), tag("alpha")))

@@ -79,7 +79,7 @@ class AwsGroupsTest {
     @Test
     void rules_follow_their_settings_and_those_added_by_hand_stay() throws Exception {
         create(Map.of());
-        String own = new Ec2SecurityGroups(new Ec2Region(account.plain(), Account.REGION, Patience.USUAL))
+        String own = new Ec2SecurityGroups(new Ec2Region(account.plain(), Account.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
                 .of(tag())
                 .orElseThrow()
                 .groupId();

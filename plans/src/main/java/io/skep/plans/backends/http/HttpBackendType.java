@@ -2,7 +2,7 @@ package io.skep.plans.backends.http;
 
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.RemoteBackend;
-import io.skep.plans.backends.remote.Web;
+import io.skep.plans.http.JdkHttpTransport;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
@@ -35,7 +35,8 @@ public final class HttpBackendType implements BackendType {
                 asked.word("lock_method", "LOCK"),
                 asked.word("unlock_method", "UNLOCK"),
                 asked.word("update_method", "POST"));
-        return new HttpBackend(settings, HttpSettings.headers(asked.environment()), new Web(PATIENCE));
+        return new HttpBackend(
+                settings, HttpSettings.headers(asked.environment()), JdkHttpTransport.forBackend(PATIENCE));
     }
 
     /** The lock of a document is often found below it, and then it is below the workspace's document. */

@@ -2,8 +2,8 @@ package io.skep.plans.backends.s3;
 
 import io.skep.plans.apply.Pace;
 import io.skep.plans.backends.remote.RemoteBackend;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -32,14 +32,14 @@ public final class S3Backend implements RemoteBackend {
 
     private final S3Settings settings;
     private final SignatureV4 signature;
-    private final Web web;
+    private final HttpTransport transport;
     private final Pace pace;
     private boolean tried;
 
-    S3Backend(S3Settings settings, S3Credentials credentials, Web web, Pace pace) {
+    S3Backend(S3Settings settings, S3Credentials credentials, HttpTransport transport, Pace pace) {
         this.settings = settings;
         this.signature = new SignatureV4(credentials, settings.region());
-        this.web = web;
+        this.transport = transport;
         this.pace = pace;
     }
 
@@ -176,7 +176,7 @@ public final class S3Backend implements RemoteBackend {
         sent.putAll(signature.headers(method, path, query, signed, body, pace.now()));
         String text = address.getScheme() + "://" + address.getRawAuthority() + path
                 + (query.isEmpty() ? "" : "?" + SignatureV4.query(query));
-        return web.answer(method, URI.create(text), sent, body);
+        return transport.send(method, URI.create(text), sent, body);
     }
 
     private void refuseMissingBucket(HttpResponse<byte[]> answer) {
@@ -189,7 +189,7 @@ public final class S3Backend implements RemoteBackend {
     private IOException failure(String method, HttpResponse<byte[]> answer) {
         String code = S3Listing.code(answer.body());
         String told = method + " gave " + answer.statusCode() + (code.isEmpty() ? "" : " " + code);
-        if (Web.passing(answer.statusCode())) {
+        if (HttpTransport.isTransient(answer.statusCode())) {
             return new IOException(told);
         }
         refuseMissingBucket(answer);

@@ -2,8 +2,8 @@ package io.skep.plans.backends.s3;
 
 import io.skep.plans.backends.remote.BackendType;
 import io.skep.plans.backends.remote.RemoteBackend;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +37,9 @@ public final class S3BackendType implements BackendType {
         S3Settings settings = new S3Settings(
                 asked.word("bucket"), asked.key().replaceAll("^/+|/+$", ""), region, asked.address("endpoint"));
         return new S3Backend(
-                settings, S3Credentials.find(asked.environment(), asked.home()), new Web(PATIENCE), asked.pace());
+                settings,
+                S3Credentials.find(asked.environment(), asked.home()),
+                JdkHttpTransport.forBackend(PATIENCE),
+                asked.pace());
     }
 }

@@ -1,5 +1,6 @@
 package io.skep.plans.core.apply;
 
+import io.skep.plans.apply.Pace;
 import io.skep.plans.core.format.Sha256;
 import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.Resource;
@@ -21,6 +22,8 @@ import io.skep.plans.remote.CapacityShortage;
 import io.skep.plans.remote.ConvergenceException;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -32,8 +35,8 @@ import java.util.Optional;
 
 /** Carries out one step, in a thread of the executor's: notes that it begins, does it, notes what became of it. */
 final class StepRunner {
-    private static final int TRIES = 5;
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final RetryPolicy RETRIES =
+            RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
     private static final int ID_LENGTH = 12;
 
     private final RefreshView sight;
@@ -138,8 +141,9 @@ final class StepRunner {
 
     private Entries tried(PlannedStep planned) throws RemoteException, InterruptedException {
         StepContext world = new StepContext(sight, redaction, planned.id(), planned.step(), () -> detachedId(planned));
-        Duration pause = FIRST_PAUSE;
-        for (int tries = 1; ; tries++) {
+        Pace pace = sight.setting().pace();
+        Backoff backoff = RETRIES.start(pace::now, pace::pause);
+        while (true) {
             try {
                 return planned.step().interruptible()
                         ? stop.interrupting(() -> planned.step().run(world))
@@ -148,21 +152,13 @@ final class StepRunner {
                 show(missed.output(), world);
                 throw missed;
             } catch (RemoteException failed) {
-                if (!failed.retryable() || tries == TRIES) {
+                if (!failed.retryable() || backoff.exhausted()) {
                     throw failed;
                 }
-                world.say("try " + tries + " of " + TRIES + " failed: " + FailureMessage.of(failed));
+                world.say("try " + backoff.attempt() + " of " + RETRIES.maxAttempts() + " failed: " + FailureMessage.of(failed));
             }
-            backOff(pause);
-            pause = pause.multipliedBy(2);
+            stop.interrupting(backoff::awaitNext);
         }
-    }
-
-    private void backOff(Duration pause) throws RemoteException, InterruptedException {
-        stop.interrupting(() -> {
-            sight.setting().pace().pause(pause);
-            return true;
-        });
     }
 
     /** A user's program may print any secret of the topology, not only those that this apply has resolved. */

@@ -2,7 +2,6 @@ package io.skep.plans.core.plan;
 
 import io.skep.plans.core.model.PlanOptions;
 import io.skep.plans.core.format.FormatMigration;
-import io.skep.plans.core.model.Change;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -15,8 +14,7 @@ final class PlanMigrationV1 implements FormatMigration {
         plan.path("changes").forEach(PlanMigrationV1::completed);
         plan.path("drift").forEach(PlanMigrationV1::completed);
         ObjectNode terms = plan.putObject("terms");
-        PlanOptions.Mode mode = plan.path("wanted").isEmpty() ? PlanOptions.Mode.DESTROY : PlanOptions.Mode.USUAL;
-        terms.put("mode", mode.name());
+        terms.put("mode", plan.path("wanted").isEmpty() ? "DESTROY" : "USUAL");
         terms.put("believed", false);
         terms.putArray("notes");
         terms.putObject("imported");
@@ -30,7 +28,7 @@ final class PlanMigrationV1 implements FormatMigration {
                     .anyMatch(each -> each.path("replaces").asBoolean(false)
                             && !each.path("path").asString("").equals("needs"));
             replace.put("createFirst", false);
-            replace.put("cause", (own ? Change.Cause.DIFFERENCES : Change.Cause.NEEDS).name());
+            replace.put("cause", own ? "DIFFERENCES" : "NEEDS");
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
@@ -13,6 +12,7 @@ import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateStoreContract;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class HttpStateTest extends StateStoreContract {
         return new HttpBackend(
                 server.settings(),
                 HttpSettings.headers(Map.of("SKEP_HTTP_TOKEN", token)),
-                new Web(Duration.ofSeconds(20)));
+                JdkHttpTransport.forBackend(Duration.ofSeconds(20)));
     }
 
     @Override

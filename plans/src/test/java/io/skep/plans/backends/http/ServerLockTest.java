@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.core.state.StateLock;
 import io.skep.plans.core.store.Backend;
@@ -15,6 +14,7 @@ import io.skep.plans.core.store.ProcessIdentity;
 import io.skep.plans.core.store.ServerLock;
 import io.skep.plans.core.store.StateCodec;
 import io.skep.plans.failure.StateLockedException;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,7 +31,9 @@ class ServerLockTest {
     private static Backend shelf(StateServer server) {
         return new RemoteBackendAdapter(
                 new HttpBackend(
-                        server.settings(), Map.of("authorization", "Bearer token"), new Web(Duration.ofSeconds(20))),
+                        server.settings(),
+                        Map.of("authorization", "Bearer token"),
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20))),
                 new EagerPace());
     }
 

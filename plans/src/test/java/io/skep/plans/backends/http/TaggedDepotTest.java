@@ -1,7 +1,7 @@
 package io.skep.plans.backends.http;
 
 import io.skep.plans.backends.remote.RemoteBackendContract;
-import io.skep.plans.backends.remote.Web;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -24,6 +24,8 @@ class TaggedDepotTest extends RemoteBackendContract {
     @Override
     protected HttpBackend depot() {
         return new HttpBackend(
-                server.settings(), Map.of("authorization", "Bearer token"), new Web(Duration.ofSeconds(20)));
+                server.settings(),
+                Map.of("authorization", "Bearer token"),
+                JdkHttpTransport.forBackend(Duration.ofSeconds(20)));
     }
 }

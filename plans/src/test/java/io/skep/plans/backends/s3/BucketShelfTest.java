@@ -2,9 +2,9 @@ package io.skep.plans.backends.s3;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendContract;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +27,11 @@ class BucketShelfTest extends BackendContract {
     protected Backend shelf() {
         EagerPace pace = new EagerPace();
         return new RemoteBackendAdapter(
-                new S3Backend(bucket.settings(), StrictBucket.CREDENTIALS, new Web(Duration.ofSeconds(20)), pace), pace);
+                new S3Backend(
+                        bucket.settings(),
+                        StrictBucket.CREDENTIALS,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        pace),
+                pace);
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.core.state.Journal;
 import io.skep.plans.core.state.JournalEntry;
 import io.skep.plans.core.state.State;
@@ -14,6 +13,7 @@ import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.BackendStateStore;
 import io.skep.plans.core.store.StateStoreContract;
 import io.skep.plans.failure.StateLockedException;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -41,7 +41,11 @@ class BucketStateTest extends StateStoreContract {
     protected Backend shelf() {
         EagerPace eager = new EagerPace();
         return new RemoteBackendAdapter(
-                new S3Backend(bucket.settings(), StrictBucket.CREDENTIALS, new Web(Duration.ofSeconds(20)), eager),
+                new S3Backend(
+                        bucket.settings(),
+                        StrictBucket.CREDENTIALS,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        eager),
                 eager);
     }
 

@@ -2,9 +2,9 @@ package io.skep.plans.backends.s3;
 
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendAdapter;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.core.store.Backend;
 import io.skep.plans.core.store.StateStoreContract;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,7 +42,10 @@ class MotoStateTest extends StateStoreContract {
         S3Credentials credentials = new S3Credentials("id", "secret", Optional.empty());
         return new RemoteBackendAdapter(
                 new S3Backend(
-                        server.settings(bucket, server.port()), credentials, new Web(Duration.ofSeconds(20)), eager),
+                        server.settings(bucket, server.port()),
+                        credentials,
+                        JdkHttpTransport.forBackend(Duration.ofSeconds(20)),
+                        eager),
                 eager);
     }
 }

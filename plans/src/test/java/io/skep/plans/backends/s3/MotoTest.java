@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.backends.remote.CuttingProxy;
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackendContract;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.HttpTransport;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 class MotoTest extends RemoteBackendContract {
     private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.empty());
-    private static final Web WEB = new Web(Duration.ofSeconds(20));
+    private static final HttpTransport WEB = JdkHttpTransport.forBackend(Duration.ofSeconds(20));
 
     private static MotoServer server;
     private static int buckets;
@@ -51,7 +52,7 @@ class MotoTest extends RemoteBackendContract {
                         + "</CreateBucketConfiguration>")
                 .getBytes(java.nio.charset.StandardCharsets.UTF_8);
         String authorization = "AWS4-HMAC-SHA256 Credential=id/20260101/eu-west-1/s3/aws4_request";
-        assertThat(WEB.answer("PUT", address, Map.of("authorization", authorization), region)
+        assertThat(WEB.send("PUT", address, Map.of("authorization", authorization), region)
                         .statusCode())
                 .isEqualTo(200);
     }

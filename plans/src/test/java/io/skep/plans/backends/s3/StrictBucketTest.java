@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.skep.plans.backends.remote.EagerPace;
 import io.skep.plans.backends.remote.RemoteBackend;
 import io.skep.plans.backends.remote.RemoteBackendContract;
-import io.skep.plans.backends.remote.Web;
 import io.skep.plans.failure.UserError;
+import io.skep.plans.http.JdkHttpTransport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class StrictBucketTest extends RemoteBackendContract {
     }
 
     private RemoteBackend depot(S3Settings settings, S3Credentials credentials) {
-        return new S3Backend(settings, credentials, new Web(Duration.ofSeconds(20)), new EagerPace());
+        return new S3Backend(settings, credentials, JdkHttpTransport.forBackend(Duration.ofSeconds(20)), new EagerPace());
     }
 
     @Override

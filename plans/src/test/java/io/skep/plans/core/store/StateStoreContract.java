@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.skep.plans.core.encryption.Passphrase;
 import io.skep.plans.core.encryption.StateEncryption;
+import io.skep.plans.core.keys.KeyDirectory;
+import io.skep.plans.core.keys.KeyUsage;
 import io.skep.plans.core.model.ResourceState;
 import io.skep.plans.core.model.ResourceStatus;
 import io.skep.plans.core.model.ResourceTypes;
@@ -20,18 +22,22 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a state may rely on wherever it is kept; sealed, so that what lies there is never its text. */
 public abstract class StateStoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(60);
 
-    private static final StateCodec TEXTS =
-            new StateCodec(new ResourceTypes(List.of()), StateEncryption.with(new Passphrase("correct horse battery")));
+    private static final StateEncryption ENCRYPTION = StateEncryption.with(new Passphrase("correct horse battery"));
+    private static final StateCodec TEXTS = new StateCodec(new ResourceTypes(List.of()), ENCRYPTION);
+    private static final String KEY = "keys/a_ed25519";
     private static final Address HOST = Address.of("host", "a");
     private static final Entries SPEC = Entries.NONE.with("size", Values.text("canary"));
     private static final JournalEntry BEGUN = new JournalEntry.Begun(
@@ -100,6 +106,56 @@ public abstract class StateStoreContract {
             String text = new String(shelf().read(name).orElseThrow(), StandardCharsets.UTF_8);
             assertThat(text).as(name).doesNotContain("canary").contains("argon2id");
         }
+    }
+
+    @Test
+    void generated_keys_reach_another_checkout_encrypted_and_leave_with_their_host(
+            @TempDir Path first, @TempDir Path second) throws Exception {
+        BackendStateStore store = checkout(first);
+        try (StateLock _ = store.lock("apply", Duration.ZERO)) {
+            Journal journal = store.open(store.begin("shop", "lineage"), "shop", "plan");
+            Files.createDirectories(first.resolve("keys"));
+            Files.writeString(first.resolve(KEY), "first private key");
+            journal.append(List.of(BEGUN));
+            checkout(second).load();
+            assertThat(second.resolve(KEY)).as("before the apply has ended").hasContent("first private key");
+
+            Files.writeString(first.resolve(KEY), "second private key");
+            journal.append(List.of(SETTLED, new JournalEntry.Closed("complete")));
+            journal.close(now());
+        }
+
+        checkout(second).load();
+        assertThat(second.resolve(KEY)).hasContent("second private key");
+        assertThat(ObjectName.KEYS.numbersIn(shelf().names())).containsExactly(2L);
+        assertThat(shelf().read("keys-2.json").orElseThrow())
+                .asString()
+                .contains("argon2id")
+                .doesNotContain("private key");
+
+        try (StateLock _ = store.lock("destroy", Duration.ZERO)) {
+            Journal journal = store.open(now(), "shop", "plan");
+            Files.delete(first.resolve(KEY));
+            journal.append(List.of(new JournalEntry.Gone(HOST), new JournalEntry.Closed("complete")));
+            journal.close(now());
+        }
+
+        checkout(second).load();
+        assertThat(second.resolve(KEY)).doesNotExist();
+    }
+
+    private BackendStateStore checkout(Path directory) {
+        return store().sharingKeys(new KeyDirectory(directory), ENCRYPTION, new KeyUsage() {
+            @Override
+            public boolean hasCurrentCa(State state) {
+                return false;
+            }
+
+            @Override
+            public boolean needs(State state, String file) {
+                return file.equals(KEY) && state.recorded(HOST).isPresent();
+            }
+        });
     }
 
     @Test

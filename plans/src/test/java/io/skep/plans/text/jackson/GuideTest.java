@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Verifies the examples in docs/hcl-library.md. */
+/** The examples of docs/reference/hcl-library.md work. */
 class GuideTest {
     record Host(@HclLabel String name, String image, List<Disk> disk) {}
 
@@ -23,7 +23,7 @@ class GuideTest {
     private final HclMapper mapper = new HclMapper();
 
     private static String guide() throws IOException {
-        return Files.readString(Path.of(System.getProperty("skep.home"), "docs", "hcl-library.md"));
+        return Files.readString(Path.of(System.getProperty("skep.home"), "docs", "reference", "hcl-library.md"));
     }
 
     @Test
@@ -41,7 +41,7 @@ class GuideTest {
     }
 
     @Test
-    void the_table_rows_match_the_actual_mapping() throws IOException {
+    void the_rows_of_the_table_are_so() throws IOException {
         List<String> rows =
                 guide().lines().filter(line -> line.startsWith("| `b \"")).toList();
         assertThat(rows).hasSize(2);

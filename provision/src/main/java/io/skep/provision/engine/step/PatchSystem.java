@@ -9,16 +9,11 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
-import io.skep.provision.engine.daemon.ContainerCheck;
 import io.skep.provision.engine.daemon.EngineFiles;
 import io.skep.provision.engine.daemon.EngineHost;
 import io.skep.provision.engine.spec.EngineSpec;
 import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Brings the packages around an engine up to date, starts the host anew where that is due, and waits for its engine. The level is written on the host
@@ -27,8 +22,6 @@ import java.util.Optional;
  * @param first whether the engine is new to the state: no drain and no order of managers is planned for it, so one in a swarm is left for the next plan
  */
 public record PatchSystem(Address address, Entries spec, boolean first) implements Step {
-    private static final Duration LIMIT = Duration.ofMinutes(15);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     @Override
     public Address target() {
@@ -67,13 +60,7 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
             world.say("note: starting " + host.name() + " anew");
             EngineFiles.checked(host.connection().run(SystemPatches.REBOOT));
         }
-        awaitEngine(host);
-        Optional<String> failure = ContainerCheck.failure(host, List.of());
-        if (failure.isPresent()) {
-            throw new UserError(
-                    host.name() + ": Docker Engine starts no container since the system's packages were upgraded: "
-                            + failure.get() + ". Fix the host, then run skep apply");
-        }
+        CheckContainerStart.verify(host, "the system's packages were upgraded");
         host.connection().upload(level.getBytes(StandardCharsets.UTF_8), SystemPatches.LEVEL, "0644");
         return host.outputs(wanted);
     }
@@ -90,32 +77,6 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
                     host.name() + ": the system's packages could not be upgraded: "
                             + InstallEngine.complaints(done.out()),
                     false);
-        }
-    }
-
-    private static void awaitEngine(EngineHost host) throws RemoteException, InterruptedException {
-        Instant end = host.world().now().plus(LIMIT);
-        for (Optional<String> why = away(host); why.isPresent(); why = away(host)) {
-            if (host.world().now().isAfter(end)) {
-                throw new RemoteException(
-                        host.name() + " is not back " + LIMIT.toMinutes()
-                                + " minutes after its packages were upgraded: " + why.get()
-                                + ". Look at its console, and run skep apply",
-                        false);
-            }
-            host.world().pause(PAUSE);
-        }
-    }
-
-    /** Why it is not back; a system on its way down or up may refuse in any manner. */
-    private static Optional<String> away(EngineHost host) throws InterruptedException {
-        try {
-            if (host.connection().download(SystemPatches.REBOOTING).isPresent()) {
-                return Optional.of("it did not shut down");
-            }
-            return host.status().works() ? Optional.empty() : Optional.of("its engine does not run");
-        } catch (RemoteException | UserError refused) {
-            return Optional.of(String.valueOf(refused.getMessage()));
         }
     }
 }

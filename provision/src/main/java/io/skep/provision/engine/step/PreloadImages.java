@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Loads image archives into an engine that has not all of their images: copied to the host, loaded, removed there. */
 public record PreloadImages(Address address, Entries spec) implements Step {
@@ -91,8 +92,11 @@ public record PreloadImages(Address address, Entries spec) implements Step {
 
     /** A name for what is in an archive, the same for the same images under the same tags; it goes into commands as it is. */
     private static String label(ImageArchive archive) {
-        byte[] images = archive.images().toString().getBytes(StandardCharsets.UTF_8);
-        return Sha256.hex(images).substring(0, 12);
+        // The hashed text is fixed: a later version must find the file and the detached command of an interrupted run.
+        String images = archive.images().stream()
+                .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
+                .collect(Collectors.joining(", ", "[", "]"));
+        return Sha256.hex(images.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
     }
 
     private static String last(String printed) {

@@ -4,6 +4,7 @@ import io.skep.plans.failure.UserError;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.provision.engine.daemon.EngineHost;
@@ -13,7 +14,6 @@ import io.skep.provision.engine.installer.EngineInstaller;
 import io.skep.provision.engine.installer.registry.EngineSources;
 import io.skep.provision.engine.spec.EngineSpec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,14 +42,13 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
         if (!member) {
             return;
         }
-        Instant end = host.world().now().plus(LIMIT);
+        Backoff backoff = host.world().backoff(LIMIT, PAUSE);
         String state = membership();
         while (!MEMBER.contains(state)) {
-            if (host.world().now().isAfter(end)) {
+            if (!backoff.awaitNext()) {
                 throw new UserError(host.name() + ": the new Docker Engine does not come back into its swarm; it is "
                         + state + " there. " + host.journal());
             }
-            host.world().pause(PAUSE);
             state = membership();
         }
     }

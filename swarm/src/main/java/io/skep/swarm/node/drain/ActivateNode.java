@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -33,8 +32,7 @@ public record ActivateNode(Address address) implements Step {
         String id = NodeDocument.requiredId(world, address);
         TaskEvacuation.leftBehind(world, id).fall(world);
         TaskEvacuation.set(world, id, "active");
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 address.label() + " will take tasks, but the managers do not show it as ready",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))

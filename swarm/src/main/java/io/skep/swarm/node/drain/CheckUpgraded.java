@@ -10,7 +10,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.Durations;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.membership.OverlayProbe;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.PreDrainSnapshot;
@@ -78,8 +77,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     private void settle(ApplyContext world, String id) throws RemoteException, InterruptedException {
         try {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": the services are not what they were",
                     () -> wrong(world, id).isEmpty() ? Optional.of(true) : Optional.empty());

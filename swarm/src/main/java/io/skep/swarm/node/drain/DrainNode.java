@@ -8,7 +8,6 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.List;
@@ -52,8 +51,7 @@ public record DrainNode(Address address) implements Step {
         }
         boolean drained = Managers.act(world, manager -> drain(manager, id.get()));
         if (drained) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": tasks still run on it",
                     () -> Managers.once(world, manager -> idle(manager, id.get())));

@@ -4,7 +4,6 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.DrainReason;
 import io.skep.swarm.node.model.ReplicaStatus;
 import java.time.Duration;
@@ -38,7 +37,7 @@ final class ReplicaWaiter {
      */
     List<ReplicaStatus> until(String late, Predicate<ReplicaStatus> well) throws RemoteException, InterruptedException {
         try {
-            return Patience.until(world, LIMIT, late, () -> once(well));
+            return world.poll(LIMIT, late, () -> once(well));
         } catch (RemoteException over) {
             throw over.retryable() ? new RemoteException(ErrorText.of(over) + named() + purpose.next(), false, over) : over;
         }

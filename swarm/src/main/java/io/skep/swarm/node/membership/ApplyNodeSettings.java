@@ -9,7 +9,6 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.ManualDrain;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -44,8 +43,7 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
                 world,
                 manager -> manager.revise(
                         NodeDocument.route(id), NodeDocument.update(id), current -> patch(current, wanted, dropped)));
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": the managers do not show it as ready",
                 () -> settled(Managers.once(world, manager -> manager.object(NodeDocument.route(id))), wanted)

@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
@@ -61,8 +60,7 @@ public record DemoteNode(Address address, String swarm) implements Step {
                     manager -> manager.revise(
                             NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", "worker")));
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it was demoted and still is a manager",
                 () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))

@@ -13,7 +13,6 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
 import io.skep.swarm.manager.NodeAddresses;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.manager.StaleMember;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
@@ -41,8 +40,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.act(world, address);
         Instant end = world.now().plus(LIMIT);
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT.plusSeconds(30),
                 address.label() + ": its engine is still starting its swarm part",
                 // A join that goes on in the background for good is one that failed.
@@ -62,13 +60,12 @@ public record JoinNode(Address address, Entries spec) implements Step {
         if (before.inactive()) {
             join(world, engine);
         }
-        String id = Patience.until(
-                world,
+        String id = world.poll(
                 LIMIT,
                 address.label() + ": it did not become a member of the swarm",
                 () -> joined(Membership.of(engine)));
-        Entries outputs = Patience.until(
-                world, LIMIT, address.label() + ": the managers do not show it as ready", () -> ready(world, id));
+        Entries outputs =
+                world.poll(LIMIT, address.label() + ": the managers do not show it as ready", () -> ready(world, id));
         // Meanwhile another that joined may have ended the ways around on all hosts, before this one was laid.
         if (!around.isEmpty() && StaleAddress.all(world).isEmpty()) {
             AddressRedirect.end(world.connect(address.as("host")));

@@ -11,7 +11,6 @@ import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.LeaveCheck;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import io.skep.swarm.service.ServiceType;
@@ -57,8 +56,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         EngineApi engine = HostEngines.act(world, address);
         Membership now = before.get();
         if (now.manager() && demoted(world, recorded.get())) {
-            now = Patience.until(
-                    world,
+            now = world.poll(
                     LIMIT,
                     address.label() + ": it was demoted and still takes itself for a manager",
                     () -> Optional.of(Membership.of(engine)).filter(own -> !own.manager()));

@@ -6,7 +6,6 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,8 +37,7 @@ public record PromoteNode(Address address) implements Step {
             return manager.revise(
                     NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", NodeDocument.MANAGER));
         });
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it was promoted and is not reached as a manager",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))

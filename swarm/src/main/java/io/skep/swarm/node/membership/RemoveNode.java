@@ -7,7 +7,6 @@ import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,8 +35,7 @@ public record RemoveNode(Address address) implements Step {
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         Optional<String> id = NodeDocument.recordedId(world, address);
         if (id.isPresent() && !(Managers.find(world) instanceof Managers.Found.Gone)) {
-            Patience.until(
-                    world,
+            world.poll(
                     LIMIT,
                     address.label() + ": the managers did not remove its entry",
                     () -> Managers.once(world, manager -> removed(manager, id.get())));

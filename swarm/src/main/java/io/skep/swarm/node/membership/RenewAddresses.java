@@ -4,13 +4,13 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.RetryPolicy;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.engineapi.EngineApi;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 import java.time.Duration;
@@ -90,9 +90,9 @@ public record RenewAddresses(Address address) implements Step {
         return Optional.of(manager.object(NodeDocument.route(id))).filter(holds);
     }
 
-    private static <T> void await(ApplyContext world, Address node, Patience.Question<T> question)
+    private static <T> void await(ApplyContext world, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> question)
             throws RemoteException, InterruptedException {
-        Patience.until(world, LIMIT, node.label() + ": it did not change its role", question);
+        world.poll(LIMIT, node.label() + ": it did not change its role", question);
     }
 
     /** A host that does not answer keeps what leads to where nobody is; it ends when the host starts again. */

@@ -13,7 +13,6 @@ import io.skep.swarm.manager.Autolock;
 import io.skep.swarm.manager.HostEngines;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.manager.Membership;
-import io.skep.swarm.manager.Patience;
 import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,8 +39,7 @@ public record UnlockNode(Address address) implements Step {
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         String id = NodeDocument.requiredId(world, address);
         EngineApi engine = HostEngines.act(world, address);
-        Membership before = Patience.until(
-                world,
+        Membership before = world.poll(
                 LIMIT,
                 address.label() + ": its engine is still starting its swarm part",
                 () -> Optional.of(Membership.of(engine))
@@ -49,8 +47,7 @@ public record UnlockNode(Address address) implements Step {
         if (before.locked()) {
             unlock(world, engine);
         }
-        return Patience.until(
-                world,
+        return world.poll(
                 LIMIT,
                 address.label() + ": it is not reached as a manager",
                 () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))

@@ -4,7 +4,6 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.RemoteException;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
-import io.skep.swarm.manager.Patience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +53,7 @@ public record Quorum(int left, int reachable, boolean manager) {
 
     /** Waits until the other managers that answer are a majority while this one is away; nobody is missed where it is the only one. */
     public static void spared(ApplyContext world, String name, String id) throws RemoteException, InterruptedException {
-        Patience.until(
-                world,
+        world.poll(
                 LIMIT,
                 name
                         + " is not touched: without it the managers that answer are no majority; bring the others back and run"
@@ -84,7 +82,7 @@ public record Quorum(int left, int reachable, boolean manager) {
 
     /** After a change of leader every node is unknown for some seconds: that is waited for, not judged. */
     public static Quorum read(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return Patience.until(world, LIMIT, "the managers do not know the state of the nodes", () -> {
+        return world.poll(LIMIT, "the managers do not know the state of the nodes", () -> {
             List<ObjectNode> entries = Managers.once(world, manager -> manager.list(ApiPath.to("/nodes")));
             boolean unknown = entries.stream()
                     .anyMatch(entry -> NodeDocument.manager(entry)

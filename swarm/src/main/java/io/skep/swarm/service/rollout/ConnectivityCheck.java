@@ -4,6 +4,7 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.Command;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ErrorText;
@@ -11,7 +12,6 @@ import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.manager.Managers;
 import io.skep.swarm.service.spec.EndpointMapper;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -104,17 +104,16 @@ final class ConnectivityCheck {
             return;
         }
         Command knock = knock(address.get(), published.get());
-        Instant end = world.now().plus(LIMIT);
+        Backoff backoff = world.backoff(LIMIT, PAUSE);
         try {
             while (!world.look(host).look(knock).ok()) {
-                if (world.now().isAfter(end)) {
+                if (!backoff.awaitNext()) {
                     world.say("warning: service " + name + " converged, but port " + published(port)
                             + " does not answer on "
                             + ObjectNames.shown(host) + "; does the program listen on "
                             + Values.longOf(port, "target").orElse(0L) + "?");
                     return;
                 }
-                world.pause(PAUSE);
             }
         } catch (RemoteException silent) {
             world.say("warning: could not try port " + published(port) + " on " + ObjectNames.shown(host) + ": "

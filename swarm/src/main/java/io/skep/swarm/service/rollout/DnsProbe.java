@@ -4,11 +4,11 @@ import io.skep.plans.apply.ApplyContext;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
+import io.skep.plans.retry.Backoff;
 import io.skep.swarm.document.ErrorText;
 import io.skep.swarm.document.ObjectNames;
 import io.skep.swarm.service.spec.TaskSnapshot;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -35,7 +35,7 @@ final class DnsProbe {
 
     private static String asked(ApplyContext world, String name, long process, Address host) throws InterruptedException {
         String place = ObjectNames.shown(host);
-        Instant end = world.now().plus(LIMIT);
+        Backoff backoff = world.backoff(LIMIT, PAUSE);
         try {
             while (true) {
                 CommandResult output = world.look(host).look(DnsQuery.to(process, name));
@@ -43,12 +43,11 @@ final class DnsProbe {
                 if (reply.isPresent() && reply.get().answers() > 0) {
                     return "the name " + name + " resolves in its task on " + place;
                 }
-                if (world.now().isAfter(end)) {
+                if (!backoff.awaitNext()) {
                     return "warning: service " + name + " runs, but its name does not resolve in its task on " + place
                             + ": " + why(output, reply)
                             + ". Until that is mended, publish a port with mode = \"host\" and use the host's address";
                 }
-                world.pause(PAUSE);
             }
         } catch (RemoteException silent) {
             return "warning: could not try the name " + name + " on " + place + ": " + ErrorText.of(silent);

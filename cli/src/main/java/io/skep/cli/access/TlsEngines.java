@@ -1,0 +1,28 @@
+package io.skep.cli.access;
+
+import io.skep.cli.context.SkepCommand;
+import io.skep.plans.core.state.State;
+import io.skep.plans.failure.UserError;
+import java.util.Optional;
+
+/** Looks up TLS engines in the selected workspace, with warnings on standard error. */
+public final class TlsEngines {
+    private TlsEngines() {}
+
+    public static TlsEngine find(SkepCommand skep, Optional<String> host, Optional<String> client) {
+        State state = skep.state()
+                .orElseThrow(
+                        () -> new UserError("Nothing is recorded here yet. To make what the topology asks for, type: "
+                                + skep.typed() + " apply"));
+        return lookup(skep).find(state, host, client);
+    }
+
+    public static TlsEngineLookup lookup(SkepCommand skep) {
+        return new TlsEngineLookup(
+                skep.ownFolder(), skep::seenFromShell, skep.around().err()::println);
+    }
+
+    public static DockerContexts contexts(SkepCommand skep) {
+        return new DockerContexts(skep.ownFolder(), skep.around().environment());
+    }
+}

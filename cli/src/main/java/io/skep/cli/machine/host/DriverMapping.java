@@ -1,0 +1,59 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.text.value.Value.Entries;
+import java.util.List;
+
+/**
+ * Translates one docker-machine driver to skep's {@link Driver} API: flags and environment variables to {@code config.json}, and
+ * {@code config.json} to driver settings. {@link MachineLifecycle} does the rest.
+ *
+ * <p>To run another docker-machine driver on one of skep's own, implement the abstract methods and add a case to
+ * {@link MachineDrivers#named}. {@link VirtualBoxMapping} is the model.
+ */
+public interface DriverMapping extends AutoCloseable {
+    /** The block of {@code config.json} that belongs to the driver. */
+    String BLOCK = "Driver";
+
+    /** The driver's flags of {@code create}. */
+    List<MachineFlag> flags();
+
+    /** Writes the flag values into a new machine's config. Fails with {@link io.skep.cli.machine.args.MachineError} if one is missing or invalid. */
+    void configure(MachineConfig machine, ParsedArguments flags);
+
+    /** The driver that manages the machine. */
+    Driver driver(MachineConfig machine);
+
+    /** The machine's config as settings of that driver. */
+    Entries settings(MachineConfig machine);
+
+    /** Copies settings that were changed outside skep into the config, so that starting the machine does not undo them. */
+    default void refresh(MachineConfig machine, Entries actual) {}
+
+    /** The SSH endpoint to store for a running host. */
+    default Endpoint endpoint(Found host) {
+        return host.endpoint().orElseThrow();
+    }
+
+    /** The reasons why the pre-create check fails. */
+    default List<String> problems(MachineConfig machine) {
+        return driver(machine).problems(settings(machine));
+    }
+
+    /** Copies files that the flags name into the new machine's directory. */
+    default void importFiles(MachineConfig machine) {}
+
+    /** Whether machines have SSH access, without which they are not provisioned. */
+    default boolean hasSsh() {
+        return true;
+    }
+
+    /** Releases what {@link #configure} opened. */
+    @Override
+    default void close() {}
+}

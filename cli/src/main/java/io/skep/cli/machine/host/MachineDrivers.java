@@ -1,0 +1,122 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.machine.Plugins;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Selects the driver of a machine, and connects to the machine's engine. */
+public record MachineDrivers(MachineContext context) {
+
+    /** Returns the mapping for a value of {@code --driver}. Drivers that skep implements itself take precedence over plugins. */
+    public DriverMapping named(String name) {
+        return switch (name) {
+            case VirtualBoxMapping.NAME -> new VirtualBoxMapping(context);
+            default -> asInDockerMachine(name);
+        };
+    }
+
+    private DriverMapping asInDockerMachine(String name) {
+        return switch (name) {
+            case "none" -> new NoneMapping();
+            case "generic" -> new GenericMapping(context);
+            default -> plugin(name);
+        };
+    }
+
+    private DriverMapping plugin(String name) {
+        Plugins plugins = Plugins.onPath(context.around().environment().getOrDefault("PATH", ""));
+        if (!plugins.has(name)) {
+            throw MachineError.failed("Driver \"" + name + "\" not found. Do you have the plugin binary"
+                    + " \"docker-machine-driver-" + name + "\" accessible in your PATH?");
+        }
+        return new PluginMapping(name, context, plugins);
+    }
+
+    /** Whom to ask about a machine. */
+    public MachineLook of(MachineConfig machine) {
+        return context.topology()
+                .filter(_ -> TopologyMachines.is(machine))
+                .<MachineLook>map(topology -> new TopologyMachines(topology, context.around()))
+                .orElseGet(() -> new DriverClient(context, mapping(machine)));
+    }
+
+    /** Returns the operations that change a machine of the store. */
+    public MachineLifecycle lifecycle(MachineConfig machine) {
+        return new MachineLifecycle(context, mapping(machine), machine);
+    }
+
+    /** A machine that a plugin created stays with that plugin, even if skep has a driver of the same name. */
+    private DriverMapping mapping(MachineConfig machine) {
+        return machine.hasLineage() ? named(machine.driverName()) : asInDockerMachine(machine.driverName());
+    }
+
+    /** The folder in which the docker client finds what it needs for a machine's engine. */
+    public Path certificates(MachineConfig machine) {
+        return of(machine).certificates(machine).orElseGet(() -> context.store().folder(machine.name()));
+    }
+
+    /** How the engine of a machine is asked at an address. */
+    public TlsEngineClient client(MachineConfig machine, String url) {
+        String engine = URI.create(url).getAuthority();
+        Optional<Path> own = of(machine).certificates(machine);
+        return own.isPresent()
+                ? new TlsEngineClient(
+                        engine,
+                        own.get().resolve("ca.pem"),
+                        own.get().resolve("cert.pem"),
+                        own.get().resolve("key.pem"))
+                : new TlsEngineClient(
+                        engine,
+                        context.certificate(machine, "tls-ca-cert", "ca.pem"),
+                        context.certificate(machine, "tls-client-cert", "cert.pem"),
+                        context.certificate(machine, "tls-client-key", "key.pem"));
+    }
+
+    /** The version of a machine's engine; fails where it does not answer. */
+    public String version(MachineConfig machine, String url) throws InterruptedException {
+        try {
+            return client(machine, url).version();
+        } catch (IOException | IllegalArgumentException | NullPointerException away) {
+            throw MachineError.failed("Unable to query docker version: Cannot connect to the docker engine endpoint");
+        } catch (GeneralSecurityException wrong) {
+            throw MachineError.failed("Unable to query docker version: " + wrong.getMessage());
+        }
+    }
+
+    /** Where the engine listens, once the certificates of both sides are seen to count. */
+    public String checkedUrl(MachineConfig machine, boolean swarm) {
+        String own = of(machine).url(machine);
+        String url = swarm ? LegacySwarmOptions.url(machine, own) : own;
+        Optional<String> wrong = trouble(machine, url);
+        if (wrong.isEmpty()) {
+            return url;
+        }
+        if (swarm && trouble(machine, own).isEmpty()) {
+            throw MachineError.failed(
+                    "Connection to Swarm cannot be checked but the certs are valid. Maybe swarm is not started");
+        }
+        throw MachineError.failed("Error checking and/or regenerating the certs: There was an error validating"
+                + " certificates for host \"" + url.replaceFirst("^[^:]+://", "") + "\": " + wrong.get() + "\n"
+                + "You can attempt to regenerate them using 'docker-machine regenerate-certs [name]'.\n"
+                + "Be advised that this will trigger a Docker daemon restart which might stop running containers.\n");
+    }
+
+    /** Why nobody is let in there; empty where one is. */
+    private Optional<String> trouble(MachineConfig machine, String url) {
+        try {
+            if (URI.create(url).getPort() < 0) {
+                return Optional.of("missing port in address");
+            }
+            client(machine, url).check();
+            return Optional.empty();
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException wrong) {
+            return Optional.of(Objects.requireNonNullElse(wrong.getMessage(), wrong.toString()));
+        }
+    }
+}

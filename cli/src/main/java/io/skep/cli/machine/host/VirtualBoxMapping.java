@@ -1,0 +1,137 @@
+package io.skep.cli.machine.host;
+
+import io.skep.cli.machine.args.MachineError;
+import io.skep.cli.machine.args.MachineFlag;
+import io.skep.cli.machine.args.ParsedArguments;
+import io.skep.cli.machine.store.MachineConfig;
+import io.skep.drivers.Driver;
+import io.skep.drivers.Found;
+import io.skep.drivers.registry.Drivers;
+import io.skep.plans.remote.Endpoint;
+import io.skep.plans.text.value.Value.Entries;
+import io.skep.plans.text.value.Values;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The driver {@code virtualbox}, on skep's own driver: docker-machine's boots boot2docker, which is discontinued. */
+record VirtualBoxMapping(MachineContext context) implements DriverMapping {
+    static final String NAME = "virtualbox";
+    private static final String UNUSED = "Accepted and not used";
+
+    private static final List<MachineFlag> ALL = Stream.of(
+                    Stream.of(
+                            MachineFlag.number(
+                                            "virtualbox-cpu-count",
+                                            1,
+                                            "number of CPUs for the machine (-1 to use all there are)")
+                                    .orVariable("VIRTUALBOX_CPU_COUNT"),
+                            MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
+                                    .orVariable("VIRTUALBOX_MEMORY_SIZE"),
+                            MachineFlag.number("virtualbox-disk-size", 20000, "Size of disk for host in MB")
+                                    .orVariable("VIRTUALBOX_DISK_SIZE"),
+                            MachineFlag.text("virtualbox-image", "", "File or URL of a cloud image; Debian 13's by default")
+                                    .orVariable("VIRTUALBOX_IMAGE"),
+                            MachineFlag.text(
+                                            "virtualbox-share-folder",
+                                            "",
+                                            "A folder to share, as dir:name; it is mounted at /name")
+                                    .orVariable("VIRTUALBOX_SHARE_FOLDER"),
+                            MachineFlag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
+                    Stream.of(
+                                    "boot2docker-url",
+                                    "import-boot2docker-vm",
+                                    "hostonly-cidr",
+                                    "hostonly-nictype",
+                                    "hostonly-nicpromisc",
+                                    "nat-nictype",
+                                    "ui-type")
+                            .map(name -> MachineFlag.text("virtualbox-" + name, "", UNUSED)),
+                    Stream.of("host-dns-resolver", "hostonly-no-dhcp", "no-dns-proxy", "no-vtx-check")
+                            .map(name -> MachineFlag.truth("virtualbox-" + name, UNUSED)))
+            .flatMap(flags -> flags)
+            .toList();
+
+    @Override
+    public List<MachineFlag> flags() {
+        return ALL;
+    }
+
+    @Override
+    public void configure(MachineConfig machine, ParsedArguments typed) {
+        ALL.stream()
+                .filter(flag ->
+                        flag.usage().equals(UNUSED) && !typed.given(flag.name()).isEmpty())
+                .forEach(
+                        flag -> context.err()
+                                .println(
+                                        "WARNING: --" + flag.name()
+                                                + " is not used: the machine starts from a cloud image, in a network that is chosen for it."));
+        int cpus = typed.number("virtualbox-cpu-count");
+        String image = typed.text("virtualbox-image");
+        String share = typed.truth("virtualbox-no-share") ? "" : typed.text("virtualbox-share-folder");
+        if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
+            throw MachineError.failed("--virtualbox-share-folder is written as dir:name, such as /home/me/src:src");
+        }
+        machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
+        machine.put(typed.number("virtualbox-memory"), BLOCK, "Memory");
+        machine.put(typed.number("virtualbox-disk-size"), BLOCK, "DiskSize");
+        machine.put(image.contains("://") ? image : absolute(image), BLOCK, "Image");
+        machine.put(absolute(share), BLOCK, "ShareFolder");
+        machine.assignLineage();
+    }
+
+    /** Later commands may run in another working directory. */
+    private static String absolute(String path) {
+        return path.isEmpty() ? "" : Path.of(path).toAbsolutePath().toString();
+    }
+
+    @Override
+    public Driver driver(MachineConfig machine) {
+        return Drivers.named(NAME);
+    }
+
+    /** Users of docker-machine resize machines in VirtualBox itself. */
+    @Override
+    public void refresh(MachineConfig machine, Entries actual) {
+        Values.longOf(actual, "cpus").ifPresent(cpus -> machine.put(cpus, BLOCK, "CPU"));
+        Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
+    }
+
+    /** Scripts expect the host-only address, not the port that is forwarded from loopback. */
+    @Override
+    public Endpoint endpoint(Found host) {
+        Endpoint ssh = host.endpoint().orElseThrow();
+        return new Endpoint(
+                host.privateAddress().orElseThrow(),
+                22,
+                ssh.user(),
+                ssh.credentials().key(),
+                ssh.trust());
+    }
+
+    @Override
+    public Entries settings(MachineConfig machine) {
+        Entries settings = Entries.of(Map.of(
+                "host_only",
+                Values.bool(true),
+                "cpus",
+                Values.number(machine.number(BLOCK, "CPU")),
+                "memory",
+                Values.number((long) machine.number(BLOCK, "Memory") << 20),
+                "disk",
+                Values.number((long) machine.number(BLOCK, "DiskSize") << 20)));
+        String image = machine.text(BLOCK, "Image");
+        if (!image.isEmpty()) {
+            settings = settings.with("image", Values.text(image));
+        }
+        String share = machine.text(BLOCK, "ShareFolder");
+        if (share.isEmpty()) {
+            return settings;
+        }
+        int colon = share.lastIndexOf(':');
+        String place = Path.of("/").resolve(share.substring(colon + 1)).toString();
+        return settings.with("folders", Values.textEntries(Map.of(place, share.substring(0, colon))));
+    }
+}
