@@ -18,6 +18,7 @@ import io.skep.plans.fake.FakePace;
 import io.skep.plans.fake.FakeType;
 import io.skep.plans.hcl.diagnostic.Diagnostic;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.schema.Schema;
@@ -123,7 +124,7 @@ final class Playground {
 
     private final class FleetConnections implements HostConnections {
         @Override
-        public ReadOnlyConnection look(Address host, Entries outputs) {
+        public Looking look(Address host, Entries outputs) {
             return fleet.look(host, outputs);
         }
 

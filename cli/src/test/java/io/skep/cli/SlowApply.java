@@ -16,6 +16,7 @@ import io.skep.plans.core.model.Resource;
 import io.skep.plans.core.model.ResourceType;
 import io.skep.plans.core.model.Step;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.resource.Address;
 import io.skep.plans.resource.Observed;
@@ -129,7 +130,7 @@ final class SlowApply {
 
     private static final class NoHosts implements HostConnections {
         @Override
-        public ReadOnlyConnection look(Address host, Entries outputs) {
+        public Looking look(Address host, Entries outputs) {
             throw new IllegalStateException("there is no host");
         }
 

@@ -2,6 +2,7 @@ package io.skep.cli.connection;
 
 import io.skep.plans.remote.Connection;
 import io.skep.plans.remote.Endpoint;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -18,7 +19,7 @@ public final class SshHostConnections implements HostConnections {
     private final SshConnections connections = SshConnections.ofEnvironment();
 
     @Override
-    public ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return connect(host, outputs, Duration.ZERO, _ -> {});
     }
 

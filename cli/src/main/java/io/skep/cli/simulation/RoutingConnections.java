@@ -4,6 +4,7 @@ import io.skep.cli.connection.HostConnections;
 import io.skep.drivers.simulated.SimulatedMachines;
 import io.skep.plans.apply.Pace;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -60,7 +61,7 @@ public final class RoutingConnections implements HostConnections {
     }
 
     @Override
-    public ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return SimulatedEndpoint.is(outputs) ? world().look(host, outputs) : other().look(host, outputs);
     }
 

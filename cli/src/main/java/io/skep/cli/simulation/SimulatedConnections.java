@@ -2,6 +2,7 @@ package io.skep.cli.simulation;
 
 import io.skep.cli.connection.HostConnections;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -11,7 +12,7 @@ import io.skep.plans.text.value.Value.Entries;
 public record SimulatedConnections(SimulatedFleet world) implements HostConnections {
 
     @Override
-    public ReadOnlyConnection look(Address host, Entries outputs) throws RemoteException, InterruptedException {
+    public Looking look(Address host, Entries outputs) throws RemoteException, InterruptedException {
         return world.look(host, outputs);
     }
 

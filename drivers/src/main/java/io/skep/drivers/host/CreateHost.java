@@ -68,7 +68,7 @@ public record CreateHost(Address address, String driver, String name, Entries se
         Set<LocalSetup> needed = new LinkedHashSet<>();
         for (PlannedStep planned : plan.steps()) {
             if (planned.step() instanceof CreateHost host && checked.add(new Request(host.driver(), host.settings()))) {
-                needed.addAll(named(host.driver()).localSetup(host.settings()));
+                needed.addAll(Drivers.named(host.driver()).localSetup(host.settings()));
             }
         }
         return List.copyOf(needed);

@@ -6,6 +6,7 @@ import io.skep.plans.core.format.StoredJson;
 import io.skep.plans.core.model.ResourceTypes;
 import io.skep.plans.remote.CommandResult;
 import io.skep.plans.remote.Connection;
+import io.skep.plans.remote.Looking;
 import io.skep.plans.remote.ReadOnlyConnection;
 import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
@@ -51,7 +52,7 @@ public final class FakeFleet implements Hosts {
     }
 
     @Override
-    public synchronized ReadOnlyConnection look(Address host, Entries outputs) {
+    public synchronized Looking look(Address host, Entries outputs) {
         broken.ifPresent(error -> {
             throw error;
         });

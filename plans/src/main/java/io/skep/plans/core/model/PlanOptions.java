@@ -52,7 +52,7 @@ public record PlanOptions(
     }
 
     /** Returns whether {@code -target} or {@code -exclude} may leave resources out. */
-    boolean narrowed() {
+    public boolean narrowed() {
         return !targets.isEmpty() || !excludes.isEmpty();
     }
 
