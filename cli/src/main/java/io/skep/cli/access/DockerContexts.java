@@ -13,8 +13,10 @@ import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Contexts of the {@code docker} command, each for one engine and one client, in the store of that command. Which of them are ours is listed in
- * skep's own folder: every apply lets them follow what was renewed, and removes those whose engine or client is gone.
+ * Manages Docker CLI contexts in the CLI's own context store. Each context connects one client to one engine.
+ *
+ * <p>The contexts that skep created are listed in its data directory. Every apply updates them with renewed
+ * certificates, and removes those whose engine or client no longer exists.
  */
 public final class DockerContexts {
 
@@ -25,7 +27,7 @@ public final class DockerContexts {
     private final Map<String, String> environment;
     private final Path list;
 
-    /** One of ours. */
+    /** A context that skep created, stored as one line of the index file. */
     private record Ours(String name, String host, String client) {
 
         String line() {
@@ -39,40 +41,42 @@ public final class DockerContexts {
         this.list = dataDirectory.resolve("contexts");
     }
 
-    /** Makes one, or makes ours of that name anew; fails where somebody else has made one of that name. */
+    /**
+     * Creates a context, or overwrites the context of that name if skep created it.
+     *
+     * @throws UserError if the name is invalid, or belongs to a context that skep did not create
+     */
     public void create(String name, TlsEngine engine) {
         if (!name.matches("[a-zA-Z0-9][a-zA-Z0-9_.+-]+")) {
-            throw new UserError("\"" + name + "\" cannot be the name of a context: letters, digits, _ . + and -.");
+            throw new UserError("Invalid context name \"" + name + "\". Use at least two characters, starting with a letter or digit." + " Allowed are letters, digits, \"_\", \".\", \"+\" and \"-\".");
         }
         List<Ours> others = new ArrayList<>(ours());
         boolean ours = others.removeIf(each -> each.name().equals(name));
         if (!ours && PrivateFiles.read(meta(name).resolve(META)).isPresent()) {
-            throw new UserError("There is a context \"" + name + "\" already, and skep did not make it."
-                    + " Choose another name with -name, or type: docker context rm " + name);
+            throw new UserError("Docker context \"" + name + "\" already exists and was not created by skep." + " Choose another name with -name, or run `docker context rm " + name + "`.");
         }
         others.add(new Ours(name, engine.name(), engine.client()));
-        // Ours before it is there: a kill between the two leaves nothing that nobody removes.
+        // List the context before creating it, so that a crash in between cannot leave an untracked context behind.
         write(others);
         put(name, engine);
     }
 
-    /** Removes one of ours. */
+    /** Removes a context that skep created. */
     public void remove(String name) {
         List<Ours> others = new ArrayList<>(ours());
         if (!others.removeIf(each -> each.name().equals(name))) {
-            throw new UserError("skep made no context \"" + name + "\" here."
-                    + (others.isEmpty() ? "" : " There is " + String.join(", ", names()) + "."));
+            throw new UserError("Docker context \"" + name + "\" was not created by skep in this workspace." + (others.isEmpty() ? "" : " Contexts created by skep: " + String.join(", ", names()) + "."));
         }
         take(name);
         write(others);
     }
 
-    /** The names of ours. */
+    /** Returns the names of the contexts that skep created. */
     List<String> names() {
         return ours().stream().map(Ours::name).toList();
     }
 
-    /** After an apply: they follow. */
+    /** Updates skep's contexts after an apply, and removes those whose engine or client can no longer be found. */
     public void follow(State state, TlsEngineLookup engines) {
         List<Ours> all = ours();
         if (all.isEmpty()) {
@@ -141,18 +145,21 @@ public final class DockerContexts {
         return store().resolve("tls").resolve(id(name)).resolve("docker");
     }
 
-    /** Where the docker command keeps them: the folder {@code DOCKER_CONFIG}, else {@code .docker} in the home folder. */
+    /**
+     * Returns the Docker CLI's context store, which is under {@code DOCKER_CONFIG} if that is set and otherwise under
+     * {@code ~/.docker}.
+     */
     private Path store() {
         String said = environment.getOrDefault("DOCKER_CONFIG", "");
         String home = environment.getOrDefault("HOME", "");
         if (said.isEmpty() && home.isEmpty()) {
             throw new UserError(
-                    "Neither DOCKER_CONFIG nor HOME says where the docker command keeps its contexts. Set one of them");
+                    "Cannot locate the Docker context store because neither DOCKER_CONFIG nor HOME is set. Set one of them.");
         }
         return (said.isEmpty() ? Path.of(home, ".docker") : Path.of(said)).resolve("contexts");
     }
 
-    /** As the docker command names the folders of a context. */
+    /** Returns the directory name that the Docker CLI uses for a context. */
     private static String id(String name) {
         return Sha256.hex(name.getBytes(StandardCharsets.UTF_8));
     }

@@ -3,11 +3,11 @@ package io.skep.cli.access;
 import java.nio.file.Path;
 
 /**
- * An engine that lets clients with certificates in, and the files of one of them.
+ * An engine that accepts TLS clients, together with the certificate files of one client.
  *
- * @param name of its host
- * @param client whose files they are
- * @param endpoint {@code tcp://10.0.0.5:2376}
- * @param files the folder of {@code ca.pem}, {@code cert.pem} and {@code key.pem}; absolute
+ * @param name the name of the engine's host
+ * @param client the name of the client that the files belong to
+ * @param endpoint the engine's address, such as {@code tcp://10.0.0.5:2376}
+ * @param files the absolute path of the directory that holds {@code ca.pem}, {@code cert.pem} and {@code key.pem}
  */
 public record TlsEngine(String name, String client, String endpoint, Path files) {}

@@ -38,16 +38,12 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     public TlsEngine find(State state, Optional<String> host, Optional<String> client) {
         SortedMap<String, String> engines = engines(state);
         if (engines.isEmpty()) {
-            throw new UserError("No engine of this topology lets clients with certificates in."
-                    + " Write tls { listen = \"0.0.0.0:2376\" } in an engine block, and apply");
+            throw new UserError("No engine in this topology has TLS enabled." + " Add `tls { listen = \"0.0.0.0:2376\" }` to an engine block, then run `skep apply`.");
         }
         String name = host.map(typed -> nameOf(state, typed)).orElseGet(() -> only(engines));
         String endpoint = engines.get(name);
         if (endpoint == null) {
-            throw new UserError("There is no host \"" + name + "\" whose engine lets clients with certificates in."
-                    + NameSuggester.closest(name, engines.keySet())
-                            .map(close -> " Did you mean \"" + close + "\"?")
-                            .orElse(" There is " + String.join(", ", engines.keySet()) + "."));
+            throw new UserError("No host named \"" + name + "\" has an engine with TLS enabled." + NameSuggester.closest(name, engines.keySet()).map(close -> " Did you mean \"" + close + "\"?").orElse(" Hosts with TLS enabled: " + String.join(", ", engines.keySet()) + "."));
         }
         String who = client(state, client);
         Path files = files(who);
@@ -74,12 +70,12 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
 
     private static String only(Map<String, String> engines) {
         if (engines.size() > 1) {
-            throw new UserError("Which host? There is " + String.join(", ", engines.keySet()) + ".");
+            throw new UserError("More than one engine has TLS enabled. Specify one of these hosts: " + String.join(", ", engines.keySet()) + ".");
         }
         return engines.keySet().iterator().next();
     }
 
-    /** A host may be typed by its address, too. */
+    /** Returns the name of the host that the argument refers to. The argument is a host name or a resource address. */
     private static String nameOf(State state, String typed) {
         return state.resources().values().stream()
                 .filter(each -> each.address().toString().equals(typed))
@@ -101,8 +97,8 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
         if (!clients.contains(client)) {
             throw new UserError(
                     clients.isEmpty()
-                            ? "Nobody has a client certificate. Write clients = [\"NAME\"] in the block tls, and apply"
-                            : "There is no client \"" + client + "\". There is " + String.join(", ", clients) + ".");
+                            ? "The state has no client certificates. Add `clients = [\"NAME\"]` to the `tls` block, then run `skep apply`."
+                            : "Client \"" + client + "\" does not exist. Available clients: " + String.join(", ", clients) + ".");
         }
         return client;
     }
@@ -110,8 +106,7 @@ public record TlsEngineLookup(Path dataDirectory, UnaryOperator<Path> displayPat
     private Path files(String client) {
         Path folder = ClientFiles.of(dataDirectory, client).folder();
         if (!Files.isDirectory(folder)) {
-            throw new UserError("The files of " + client + " are not on this machine: there is no folder "
-                    + displayPath.apply(folder) + ". Copy it from the machine that made them");
+            throw new UserError("The certificates of client " + client + " are not on this machine: directory " + displayPath.apply(folder) + " does not exist. Copy it from the machine that created them.");
         }
         return folder.toAbsolutePath();
     }

@@ -12,8 +12,7 @@ public final class TlsEngines {
     public static TlsEngine find(SkepCommand skep, Optional<String> host, Optional<String> client) {
         State state = skep.state()
                 .orElseThrow(
-                        () -> new UserError("Nothing is recorded here yet. To make what the topology asks for, type: "
-                                + skep.typed() + " apply"));
+                        () -> new UserError("The state is empty. Run `" + skep.typed() + " apply` to create the resources in the topology."));
         return lookup(skep).find(state, host, client);
     }
 

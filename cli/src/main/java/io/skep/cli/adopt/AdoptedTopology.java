@@ -9,13 +9,14 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
- * The file that asks for a live swarm: its settings, all that is in it, and the blocks that take it up. Pure.
+ * Generates the topology file for an existing swarm: its settings, its objects, and the {@code import} blocks that
+ * bring them under skep's management. Has no side effects.
  *
- * @param hosts ids of hosts and engines that no state has yet, by address; they are taken up too
+ * @param hosts the import IDs, by address, of hosts and engines that are not in a state yet and are imported as well
  */
 public record AdoptedTopology(LiveSwarm live, SortedMap<Address, String> hosts) {
 
-    /** The whole file, laid out. */
+    /** Returns the formatted contents of the file. */
     public String text() {
         HclBlockWriter blocks =
                 new HclBlockWriter(live.objects().stream().map(AdoptedResource::address).collect(Collectors.toSet()));

@@ -32,12 +32,12 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * What skep is put together from: the only place that knows every room.
+ * The components that skep is assembled from. This is the composition root: the only class that knows every module.
  *
- * @param list every kind of resource
- * @param blocks every word a topology may begin a block with
- * @param rules promises about order, in the order in which they are asked
- * @param connecting makes the connections of one run, given skep's own folder and the time
+ * @param list all resource types
+ * @param blocks all top-level block types of a topology
+ * @param rules the ordering rules, in the order in which they are applied
+ * @param connecting creates the host connections of one run from the data directory and the clock
  */
 public record Components(
         List<ResourceType> list,
@@ -50,7 +50,7 @@ public record Components(
         rules = List.copyOf(rules);
     }
 
-    /** Those of a real run. */
+    /** Returns the components for a real run. */
     public static Components real() {
         List<ResourceType> types = new ArrayList<>();
         types.add(new HostType());
@@ -68,13 +68,16 @@ public record Components(
         return new Components(types, blocks, rules, Components::connections);
     }
 
-    /** The same rooms, whose hosts are all in a simulated world. */
+    /** Returns the real components, with all host connections routed to a simulated fleet. */
     public static Components in(SimulatedFleet world) {
         Components real = real();
         return new Components(real.list, real.blocks, real.rules, (_, _) -> new SimulatedConnections(world));
     }
 
-    /** These rooms for a trial run: every host is in a simulated world, whichever driver the topology names. */
+    /**
+     * Returns a copy for a simulated run, in which every host is in the given fleet regardless of its configured
+     * driver.
+     */
     public Components simulating(SimulatedFleet world) {
         List<BlockType> simulated = blocks.stream()
                 .map(each -> each instanceof HostBlock ? new HostBlock(true) : each)
@@ -82,7 +85,7 @@ public record Components(
         return new Components(list, simulated, rules, (_, _) -> new SimulatedConnections(world));
     }
 
-    /** A topology with what no single block can say. */
+    /** Returns the topology completed with the configuration that is derived from more than one block. */
     public Topology completed(Topology read) {
         return read.with(SwarmTypes.completed(ProvisionTypes.completed(read.resources())));
     }
@@ -91,7 +94,7 @@ public record Components(
         return new ResourceTypes(list);
     }
 
-    /** The logins this machine keeps. */
+    /** Returns the registry credentials stored on this machine. */
     public CredentialStore logins(Map<String, String> environment) {
         return DockerConfig.of(environment);
     }
@@ -100,7 +103,7 @@ public record Components(
         return new RoutingConnections(ownFolder, pace, SshHostConnections::new);
     }
 
-    /** Where the state of a topology is kept. */
+    /** Creates the state store for a topology's backend settings. */
     public BackendStateStore store(StateSettings settings, Path ownFolder, StateEncryption sealing, BackendType.Asked around) {
         return Backends.of(settings, ownFolder, new StateCodec(types(), sealing), around);
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A store whose states have this user's paths to local files.  */
+/**
+ * A state store that rewrites the local file paths in each loaded state for the current user. All other operations are
+ * delegated unchanged.
+ */
 public record LocalizedStore(StateStore store, UnaryOperator<State> localize) implements StateStore {
     @Override
     public Optional<State> load() {

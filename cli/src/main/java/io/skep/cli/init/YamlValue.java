@@ -21,13 +21,14 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * A value in a YAML file of Ansible's: with merge keys and any tags, and without the templates of a topology.
+ * A value in an Ansible YAML file. Unlike topology YAML, it supports merge keys and arbitrary tags, and does not
+ * interpret templates.
  *
- * @param line of the value's key
+ * @param line the line number of the value's key
  */
 record YamlValue(String file, int line, Node node) {
 
-    /** Levels of nesting. */
+    /** The maximum nesting depth. */
     static final int DEEPEST = YamlInput.MAX_DEPTH;
 
     static YamlValue parse(String file, String text) {
@@ -52,7 +53,7 @@ record YamlValue(String file, int line, Node node) {
         return file + ":" + line;
     }
 
-    /** The text of a scalar; empty for null and for collections. */
+    /** Returns the text of a scalar, or empty for null and for collections. */
     Optional<String> text() {
         return node instanceof ScalarNode scalar && !isNull() ? Optional.of(scalar.getValue()) : Optional.empty();
     }
@@ -63,7 +64,7 @@ record YamlValue(String file, int line, Node node) {
                 && scalar.getValue().matches("|~|null|Null|NULL");
     }
 
-    /** The entries of a mapping, including merged ones; none for null. */
+    /** Returns the entries of a mapping, including merged ones. A null value has no entries. */
     Map<String, YamlValue> entries() {
         Map<String, YamlValue> entries = new LinkedHashMap<>();
         if (!isNull()) {
@@ -72,7 +73,7 @@ record YamlValue(String file, int line, Node node) {
         return entries;
     }
 
-    /** The entries as variables. */
+    /** Returns the entries as Ansible variables. */
     Map<String, Setting> settings() {
         Map<String, Setting> settings = new LinkedHashMap<>();
         entries().forEach((name, value) -> settings.put(name, value.setting()));
@@ -85,7 +86,10 @@ record YamlValue(String file, int line, Node node) {
         return new Setting(opaque ? "" : text().orElse(""), place(), opaque);
     }
 
-    /** A mapping's own entries take precedence over merged ones, and earlier merged ones over later ones. */
+    /**
+     * Adds a mapping's entries to {@code entries}. Its own entries take precedence over merged ones, and earlier merged
+     * ones over later ones.
+     */
     private void collect(Node source, Map<String, YamlValue> entries, Set<Node> visited, int depth) {
         if (!(source instanceof MappingNode mapping)) {
             throw new UserError(place() + ": expected a mapping, with one \"name:\" on each line.");

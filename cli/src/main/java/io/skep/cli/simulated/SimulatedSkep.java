@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Skep's command line in a test: words are typed in a folder, each command is as a process of its own, and hosts with
- * {@code driver "simulated"} are in the world that was given. Nobody sits at the keyboard, so {@code apply} needs {@code
- * -auto-approve}.
+ * Runs skep's command line in a test. Each command runs in the given directory and behaves like a separate process.
+ * Hosts with {@code driver "simulated"} are created in the given fleet.
+ *
+ * <p>There is no interactive input, so {@code apply} needs {@code -auto-approve}.
  */
 public final class SimulatedSkep {
 
@@ -25,17 +26,20 @@ public final class SimulatedSkep {
     private final Pace pace;
     private final Map<String, String> environment;
 
-    /** What a command line left: its exit code and what it printed. */
+    /** The result of a command: its exit code, standard output and standard error. */
     public record Left(int exit, String out, String err) {}
 
     /**
-     * Skep in a topology's folder, with a world made for {@code folder.resolve(".skep")} and the pace of that world.
+     * Creates a runner for a topology directory.
+     *
+     * @param world a fleet that was created for the {@code .skep} subdirectory of that directory
+     * @param pace the fleet's clock
      */
     public SimulatedSkep(Path folder, SimulatedWorld world, Pace pace) {
         this(folder, Components.in(world), pace, Map.of());
     }
 
-    /** The same where the world is kept in the folder, as it is behind the real command line. */
+    /** Creates a runner whose fleet is stored in the topology directory, as it is with the real command line. */
     public SimulatedSkep(Path folder, Pace pace) {
         this(folder, Components.real(), pace, Map.of());
     }
@@ -47,12 +51,12 @@ public final class SimulatedSkep {
         this.pace = pace;
     }
 
-    /** The same with variables in the environment. */
+    /** Returns a copy that runs commands with the given environment variables. */
     public SimulatedSkep with(Map<String, String> variables) {
         return new SimulatedSkep(folder, rooms, pace, variables);
     }
 
-    /** Types a command: {@code type("apply", "-auto-approve")}. */
+    /** Runs a command, for example {@code type("apply", "-auto-approve")}. */
     public Left type(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

@@ -1,4 +1,4 @@
-/** The simulated fleet: a world of hosts, engines and swarms that exist in memory, put together from what each room simulates. */
+/** The public API for running skep commands in tests against an in-memory fleet of hosts, engines and swarms. */
 @NullMarked
 package io.skep.cli.simulated;
 

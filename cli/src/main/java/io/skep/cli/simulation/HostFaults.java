@@ -12,14 +12,21 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Faults of one host, each with its rate, decided by a seed: the same acts in the same order meet the same faults.
+ * Injects random faults into one host, each at its own rate. The faults are seeded: the same operations in the same
+ * order get the same faults.
  *
- * <p>{@code conflict}: somebody else changes a service, network or node at the same time. {@code leader}: the managers choose
- * another leader. {@code fail}: an act fails and was not done. {@code lose}: it was done and the answer is lost. {@code late}: it is done
- * a minute later. {@code cut}: the connection breaks before the act. {@code disk}: from now on the disk is full, until the
- * next reboot. {@code reboot}: the host is away for half a minute, unless that would
- * cost its swarm the majority. {@code gone}: the host is destroyed, with the same proviso. {@code skew}: a clock that was right is from now on
- * ahead or behind, by seconds, minutes or hours.
+ * <ul>
+ * <li>{@code conflict}: another client updates a service, network or node concurrently.
+ * <li>{@code leader}: the managers elect a new leader.
+ * <li>{@code fail}: the operation fails without taking effect.
+ * <li>{@code lose}: the operation takes effect, but its response is lost.
+ * <li>{@code late}: the operation is delayed by one minute.
+ * <li>{@code cut}: the connection drops before the operation.
+ * <li>{@code disk}: the disk is full until the next reboot.
+ * <li>{@code reboot}: the host is down for 30 seconds, unless its swarm would lose quorum.
+ * <li>{@code gone}: the host is destroyed, unless its swarm would lose quorum.
+ * <li>{@code skew}: a correct clock is set ahead or behind by seconds, minutes or hours.
+ * </ul>
  */
 final class HostFaults implements Fate {
 
@@ -34,7 +41,7 @@ final class HostFaults implements Fate {
     private final SimulatedFleet world;
     private final Pace pace;
 
-    /** Reads {@code fail=0.1,seed=7}. */
+    /** Parses a fault specification such as {@code fail=0.1,seed=7}. */
     HostFaults(String text, String host, SimulatedFleet world, Pace pace) {
         for (String part : text.split(",", -1)) {
             String[] sides = part.split("=", 2);
@@ -59,14 +66,17 @@ final class HostFaults implements Fate {
             world.swarms().forEach(FakeSwarm::changeLeader);
         }
         if (strikes("cut")) {
-            throw new RemoteException(place + ": the connection broke (a simulated fault)", true);
+            throw new RemoteException(place + ": the connection was dropped (a simulated fault)", true);
         }
         if (!LOOKS.contains(act.split(" ", 2)[0]) && strikes("fail")) {
             throw new RemoteException(place + ": " + act + " failed (a simulated fault)", false);
         }
     }
 
-    /** Nothing else happens to the world between asking and doing: two managers must not each be spared by the other. */
+    /**
+     * Injects the faults that change the host itself. Holds the fleet's lock from the quorum check until the fault is
+     * applied, so that two managers cannot both go down, each counting on the other for quorum.
+     */
     private void befall(String place) {
         synchronized (world) {
             if (strikes("disk") && world.has(place)) {
@@ -90,7 +100,7 @@ final class HostFaults implements Fate {
     @Override
     public void after(String place, String act) throws RemoteException {
         if (strikes("lose")) {
-            throw new RemoteException(place + ": the answer was lost (a simulated fault)", true);
+            throw new RemoteException(place + ": the response was lost (a simulated fault)", true);
         }
     }
 

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one run: those to simulated hosts lead into the world that is kept in skep's own folder, all others to
- * where they always do. Neither is made before it is needed.
+ * The host connections of one run. Connections to simulated hosts go to the fleet stored in the data directory, and all
+ * others go to a delegate. The fleet and the delegate are created on first use.
  */
 public final class RoutingConnections implements HostConnections {
 
@@ -28,7 +28,11 @@ public final class RoutingConnections implements HostConnections {
     private @Nullable SimulatedFleet world;
     private @Nullable HostConnections other;
 
-    /** @param others makes the connections to hosts that are not simulated */
+    /**
+     * Creates the router.
+     *
+     * @param others creates the connections to hosts that are not simulated
+     */
     public RoutingConnections(Path ownFolder, Pace pace, Supplier<HostConnections> others) {
         this.ownFolder = ownFolder;
         this.pace = pace;

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The way to one simulated host. What it is asked is done at once; the world decides whether it arrives. */
+/**
+ * A connection to one simulated host. Operations complete immediately, unless the fleet injects a fault or the host is
+ * unreachable.
+ */
 final class SimulatedConnection implements Connection {
 
     private static final CommandResult FULL = new CommandResult(1, "E: Write error - write (28: No space left on device)\n", "");
@@ -28,7 +31,7 @@ final class SimulatedConnection implements Connection {
         this.name = name;
     }
 
-    /** Something done on the host. */
+    /** An operation on the host. */
     private interface Act<T> {
         T on(SimulatedHost host) throws RemoteException;
     }
@@ -44,7 +47,7 @@ final class SimulatedConnection implements Connection {
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
         if (command.changes()) {
-            throw new IllegalArgumentException("not a reading command: " + command);
+            throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return done("look", host -> answer(host, command));
     }
@@ -54,7 +57,7 @@ final class SimulatedConnection implements Connection {
         return done("run " + command, host -> changed(host, command));
     }
 
-    /** What a person types; a simulated host knows few such commands, as small systems do. */
+    /** Runs a command entered by the user. Like a minimal system, a simulated host supports only a few commands. */
     @Override
     public int run(Command command, Consumer<String> out, Consumer<String> err)
             throws RemoteException, InterruptedException {
@@ -111,8 +114,7 @@ final class SimulatedConnection implements Connection {
                 .map(answer -> SimulatedInspection.timed(command, answer, world.clock(host)))
                 .or(() -> host.engine().answer(command))
                 .orElseThrow(() -> new IllegalStateException(
-                        "no simulated host knows this command; teach it to SimulatedComputer or SimulatedEngine: "
-                                + command));
+                        "simulated hosts do not support this command; add it to SimulatedComputer or SimulatedEngine: " + command));
     }
 
     @Override
@@ -155,7 +157,7 @@ final class SimulatedConnection implements Connection {
         world.fate(number).before(name, "dial");
         SimulatedHost host = world.reached(number, name);
         if (!host.computer().engineRuns()) {
-            throw new RemoteException(name + ": nobody listens at " + socketPath, true);
+            throw new RemoteException(name + ": nothing is listening on " + socketPath, true);
         }
         return new SimulatedStream(host.engine().dial(socketPath), world.fate(number), name);
     }

@@ -8,7 +8,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** The connections of one run into a world that outlives it. */
+/** The connections of one run to a simulated fleet. The fleet outlives the run, so closing them does not close it. */
 public record SimulatedConnections(SimulatedFleet world) implements HostConnections {
 
     @Override

@@ -9,12 +9,12 @@ import io.skep.plans.text.value.Values;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Which simulated machine a host's outputs lead to. */
+/** Determines from a host's outputs which simulated machine they refer to. */
 public final class SimulatedEndpoint {
 
     private SimulatedEndpoint() {}
 
-    /** Whether they lead into a simulated world. */
+    /** Returns whether the outputs refer to a simulated host. */
     public static boolean is(Entries outputs) {
         return Values.textOf(outputs, "host_key")
                 .filter(key -> key.startsWith(SimulatedDriver.HOST_KEY))

@@ -32,12 +32,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * A world of hosts, engines and swarms in memory, in which topologies with {@code driver "simulated"} are planned and
- * applied by the same code as real ones. It belongs to skep's own folder for a topology, and outlives the runs that act on
- * it, as a real world does. Whoever made it can also do to it what happens to real worlds: hosts vanish, reboot and fill
- * up, managers lose their leader.
+ * An in-memory fleet of hosts, engines and swarms. Topologies with {@code driver "simulated"} are planned and applied
+ * against it by the same code as real ones.
  *
- * <p>Nothing takes time but what waits in the {@link Pace} it is given. Safe for any thread.
+ * <p>A fleet belongs to one topology's data directory and, like real infrastructure, outlives the runs that use it. Its
+ * creator can also inject failures: hosts disappear, reboot or run out of disk space, and managers lose their leader.
+ *
+ * <p>Operations take no time, except for waits on the given {@link Pace}. Thread-safe.
  */
 public class SimulatedFleet implements Hosts, AutoCloseable {
 
@@ -77,8 +78,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
     }
 
     /**
-     * An empty world that lives as long as this object, for topologies whose own folder this is (the folder {@code .skep}
-     * in the topology's). Its time is the pace's; what goes wrong in it is fate's.
+     * Creates an empty fleet that exists only in memory.
+     *
+     * @param ownFolder the {@code .skep} directory of the topology that will use the fleet
+     * @param pace the fleet's clock
+     * @param fate decides which operations fail
      */
     public static SimulatedFleet inMemory(Path ownFolder, Pace pace, Fate fate) {
         SimulatedFleet fleet = new SimulatedFleet(ownFolder, pace, fate);
@@ -96,17 +100,19 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         SimulatedMachines.open(ownFolder, opened);
     }
 
-    /** The world that is kept in a file; every change is in it before anybody hears of the change. */
+    /**
+     * Loads the fleet that is stored in a file. Every change is written to the file before any client can observe it.
+     */
     static SimulatedFleet kept(Path ownFolder, SimulationFile file, Pace pace) {
         return new SimulatedFleet(ownFolder, file.pieces(), file, pace, Fate.KIND);
     }
 
-    /** Its machines, for the driver. */
+    /** Returns the machines, for use by the simulated driver. */
     public SimulatedMachines machines() {
         return machines;
     }
 
-    /** Names of the hosts there are, in the order in which they were made. */
+    /** Returns the names of the existing hosts, in creation order. */
     public List<String> names() {
         return machines.all().stream()
                 .sorted(Comparator.comparingInt(SimulatedMachine::number))
@@ -114,7 +120,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                 .toList();
     }
 
-    /** The name of the host that was made for a resource, given its address. */
+    /** Returns the name of the host that was created for a resource address. */
     public Optional<String> nameOf(String address) {
         return machines.all().stream()
                 .filter(machine -> machine.tag().address().toString().equals(address))
@@ -122,42 +128,42 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                 .findFirst();
     }
 
-    /** The engine of a host, with what it knows of its swarm; for looking at. */
+    /** Returns a host's engine, including its view of the swarm, for inspection. */
     public FakeEngine engine(String name) {
         return host(machine(name)).engine();
     }
 
-    /** Whether an engine runs on a host. */
+    /** Returns whether an engine is running on a host. */
     public boolean engineRuns(String name) {
         return host(machine(name)).computer().engineRuns();
     }
 
-    /** Every swarm there ever was, for looking at and for changes by hand. */
+    /** Returns every swarm that was ever created, for inspection and for changes outside skep. */
     public Collection<FakeSwarm> swarms() {
         return swarms.all().values();
     }
 
-    /** A file of a host as text. */
+    /** Returns the contents of a file on a host as text. */
     public Optional<String> file(String name, String path) {
         return host(machine(name)).computer().file(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
-    /** Writes a file on a host behind skep's back. */
+    /** Writes a file on a host, as a change made outside skep. */
     public void write(String name, String path, String text) {
         host(machine(name)).computer().write(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A host is destroyed behind skep's back. */
+    /** Destroys a host, as a change made outside skep. */
     public void vanish(String name) {
         machines.lose(machine(name).tag());
     }
 
-    /** A host is not reached for a while and then has started again, its engine too. */
+    /** Makes a host unreachable for the given duration, after which the host and its engine have restarted. */
     public void reboot(String name, Duration length) {
         leave(name, length, true);
     }
 
-    /** A host is not reached for a while; what runs there goes on. */
+    /** Makes a host unreachable for the given duration. Its processes keep running. */
     public void cut(String name, Duration length) {
         leave(name, length, false);
     }
@@ -168,7 +174,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         away.put(host.machine().number(), host);
     }
 
-    /** Every host is reached again, no disk is full, and all clocks are right. */
+    /** Makes every host reachable again, frees all disks and corrects all clocks. */
     public synchronized void mend() {
         hosts.values().forEach(host -> {
             host.fillDisk(false);
@@ -179,7 +185,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         away.clear();
     }
 
-    /** From now on a host's disk is full, or is not any more. */
+    /** Sets whether a host's disk is full. */
     public void fillDisk(String name, boolean full) {
         host(machine(name)).fillDisk(full);
     }
@@ -189,44 +195,44 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         host(machine(name)).flushFirewall();
     }
 
-    /** Whether a host has lost Docker's firewall rules. */
+    /** Returns whether a host has lost Docker's firewall rules. */
     public synchronized boolean firewallFlushed(String name) {
         return host(machine(name)).firewallFlushed();
     }
 
-    /** Stops a host's engine behind skep's back. */
+    /** Stops a host's engine, as a change made outside skep. */
     public synchronized void stopEngine(String name) {
         SimulatedHost host = host(machine(name));
         host.computer().stopEngine();
         host.heard();
     }
 
-    /** From now on a host's clock is so far ahead of the world's; behind where that is negative. */
+    /** Sets how far a host's clock is ahead of the fleet's. A negative value sets it behind. */
     public void skew(String name, Duration skew) {
         engine(name).skew(skew);
     }
 
-    /** What a host's clock shows. */
+    /** Returns the time on a host's clock. */
     Instant clock(SimulatedHost host) {
         return pace.now().plus(host.engine().skew());
     }
 
-    /** From now on a host lets nothing in that other hosts send to try its ports. */
+    /** Makes a host drop all port probes from other hosts. */
     public void block(String name) {
         blocked.add(machine(name).address());
     }
 
-    /** What a host was answered, as far as others let in what it sent. */
+    /** Adjusts a command's result so that probes sent to blocked hosts fail. */
     CommandResult passed(CommandResult answer) {
         return blocked.isEmpty() ? answer : SimulatedInspection.blocked(answer, blocked);
     }
 
-    /** Whether there is a host of a name. */
+    /** Returns whether a host with this name exists. */
     public boolean has(String name) {
         return names().contains(name);
     }
 
-    /** Whether there is a host that can be away without costing its swarm the majority of its managers. */
+    /** Returns whether the host exists and can go down without its swarm losing quorum. */
     public boolean spares(String name) {
         if (!has(name)) {
             return false;
@@ -236,7 +242,10 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return swarm == null || swarm.spares(engine.member().nodeId());
     }
 
-    /** Somebody else changes every node, network and service of every swarm, to what it was. */
+    /**
+     * Simulates another client that updates every node, network and service of every swarm without changing their
+     * specs.
+     */
     public void touch() {
         for (FakeSwarm swarm : swarms()) {
             for (String kind : List.of("nodes", "networks", "services")) {
@@ -249,12 +258,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         }
     }
 
-    /** The machine of a name, whichever topology it is of. */
+    /** Returns the machine with this name, regardless of which topology owns it. */
     private SimulatedMachine machine(String name) {
         return machines.all().stream()
                 .filter(machine -> machine.tag().name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no simulated host " + name));
+                .orElseThrow(() -> new IllegalArgumentException("simulated host " + name + " does not exist"));
     }
 
     private synchronized SimulatedHost host(SimulatedMachine machine) {
@@ -276,12 +285,12 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         }
     }
 
-    /** What befalls whoever acts on a host: its own faults, else the world's. */
+    /** Returns the fault injector for a host: its own if it has faults configured, otherwise the fleet's. */
     Fate fate(int number) {
         Optional<SimulatedMachine> cursed =
                 machines.numbered(number).filter(machine -> !machine.faults().isEmpty());
         if (cursed.isPresent() && faults.isEmpty()) {
-            // The next process meets other faults than this one.
+            // Store the run number so that the next process gets a different sequence of faults.
             keeper.keep(TURN, () -> Integer.toString(turn));
         }
         return cursed.isEmpty()
@@ -292,7 +301,11 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
                                 cursed.get().faults(), cursed.get().tag().name() + turn, this, pace));
     }
 
-    /** A host that answers at this moment. */
+    /**
+     * Returns a host that is reachable right now.
+     *
+     * @throws RemoteException if the host does not exist, is still booting or is unreachable
+     */
     SimulatedHost reached(int number, String name) throws RemoteException {
         Instant now = pace.now();
         away.values().removeIf(host -> host.there(now));
@@ -305,7 +318,7 @@ public class SimulatedFleet implements Hosts, AutoCloseable {
         return host;
     }
 
-    /** Something on a host changed. */
+    /** Persists a host after a change. */
     void keep(SimulatedHost host) {
         keeper.keep(COMPUTER + host.machine().number(), host.computer()::text);
     }

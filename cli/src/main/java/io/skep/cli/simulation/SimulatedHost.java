@@ -7,7 +7,7 @@ import io.skep.swarm.fake.FakeEngine;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** One machine of a simulated world with what is on it. Guarded by the world. */
+/** One machine of a simulated fleet, with its operating system and engine. Guarded by the fleet's lock. */
 final class SimulatedHost {
 
     private final SimulatedMachine machine;
@@ -48,7 +48,7 @@ final class SimulatedHost {
         computer.fillDisk(full);
     }
 
-    /** Docker's firewall rules are gone until its engine restarts. */
+    /** Removes Docker's firewall rules until the engine restarts. */
     void flushFirewall() {
         firewallFlushed = true;
     }
@@ -62,14 +62,16 @@ final class SimulatedHost {
         firewallFlushed = false;
     }
 
-    /** It is not reached until then; its engine is not heard of meanwhile. */
+    /** Makes the host unreachable until the given time. Its engine sends no heartbeats meanwhile. */
     void leave(Instant until, boolean rebooting) {
         awayUntil = until;
         reboots = rebooting;
         heard();
     }
 
-    /** Whether it is reached at this moment. */
+    /**
+     * Ends the host's outage if it has elapsed, completing a pending reboot, and returns whether the host is reachable.
+     */
     boolean there(Instant now) {
         Instant until = awayUntil;
         if (until != null && !now.isBefore(until)) {
@@ -83,7 +85,7 @@ final class SimulatedHost {
         return awayUntil == null;
     }
 
-    /** A command was run on it, which may have had its engine start again. */
+    /** Applies the side effects of a command that ran on the host, such as an engine restart. */
     void ran(Command command) {
         if (command.line().contains("systemctl restart docker")) {
             restartEngine();
@@ -91,7 +93,10 @@ final class SimulatedHost {
         heard();
     }
 
-    /** Its swarm hears of its engine while that runs and the host is reached. */
+    /**
+     * Starts or stops the engine's heartbeats. The swarm receives them only while the engine runs and the host is
+     * reachable.
+     */
     void heard() {
         if (awayUntil == null && computer.engineRuns()) {
             if (engine.silenced()) {

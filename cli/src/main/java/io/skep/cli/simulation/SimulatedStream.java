@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 
-/** A stream to a simulated engine, whose answer may be lost on its way. */
+/** A stream to a simulated engine, whose response can be lost through an injected fault. */
 record SimulatedStream(RemoteStream inner, Fate fate, String host) implements RemoteStream {
 
     @Override
@@ -31,7 +31,7 @@ record SimulatedStream(RemoteStream inner, Fate fate, String host) implements Re
         inner.close();
     }
 
-    /** With the first byte it is known whether it arrives. */
+    /** The response, which is either delivered or lost when its first byte is read. */
     private final class Answer extends InputStream {
 
         private final InputStream source;

@@ -15,9 +15,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated world in a file: a line for every change, written as it happens, so that the world outlives a process that is
- * killed; it is no more than the process is, so nothing is forced to disk. A line is {@code KEY TAB TEXT}, without TEXT for
- * a piece that is gone; a torn last line never happened. Written anew, without what is gone, when it has grown too long.
+ * Stores a simulated fleet in an append-only file, one line per change. Each line is written immediately, so the fleet
+ * survives if the process is killed. It need not survive a crash of the machine, so nothing is synced to disk.
+ *
+ * <p>A line is {@code KEY TAB TEXT}, or only the key for a deleted entry. An incomplete last line is ignored. The file
+ * is compacted when it has grown too long.
  */
 final class SimulationFile implements SimulationStore, AutoCloseable {
 
@@ -28,7 +30,9 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
     private int lines;
     private @Nullable FileOutputStream stream;
 
-    /** Reads the world that is in a file; an empty one where there is no file, which is made with the first piece. */
+    /**
+     * Reads the entries in a file. If the file does not exist, the store is empty and the first write creates the file.
+     */
     SimulationFile(Path file) {
         this.file = file;
         String text = Files.exists(file) ? read() : "";
@@ -44,7 +48,7 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
         });
     }
 
-    /** The pieces as they were when the file was opened. */
+    /** Returns the entries as they were when the file was opened. */
     SortedMap<String, String> pieces() {
         return Collections.unmodifiableSortedMap(pieces);
     }
@@ -68,11 +72,14 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
             }
             open.write(line.getBytes(StandardCharsets.UTF_8));
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot write the simulated world " + file, failed);
+            throw new UncheckedIOException("Cannot write the simulation file " + file, failed);
         }
     }
 
-    /** Whoever writes first tidies: until then others may be reading. */
+    /**
+     * Opens the file for appending, and first compacts it if necessary. This is deferred until the first write because
+     * other processes may be reading the file until then.
+     */
     private FileOutputStream opened() throws IOException {
         Files.createDirectories(file.getParent());
         boolean torn = Files.exists(file) && !read().endsWith("\n");
@@ -91,7 +98,7 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
         try {
             return Files.readString(file);
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot read the simulated world " + file, failed);
+            throw new UncheckedIOException("Cannot read the simulation file " + file, failed);
         }
     }
 
@@ -103,7 +110,7 @@ final class SimulationFile implements SimulationStore, AutoCloseable {
                 open.close();
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("Cannot close the simulated world " + file, failed);
+            throw new UncheckedIOException("Cannot close the simulation file " + file, failed);
         }
     }
 }

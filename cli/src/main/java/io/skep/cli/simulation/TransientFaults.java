@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Faults that can befall every host of a world for a while, and else nothing. Made before the world; what {@link #begin}
- * says is met from then on, the same by the same acts in the same order.
+ * Injects faults into every host of a fleet between {@link #begin} and {@link #end}, and none at other times. It is
+ * created before the fleet that uses it. The same operations in the same order get the same faults.
  */
 public final class TransientFaults implements Fate {
 
@@ -23,13 +23,17 @@ public final class TransientFaults implements Fate {
         this.pace = pace;
     }
 
-    /** From now on these faults strike; {@code rates} are as a machine keeps them: {@code fail=0.1,seed=7}. */
+    /**
+     * Starts injecting faults.
+     *
+     * @param rates the fault specification in the format that a machine stores, such as {@code fail=0.1,seed=7}
+     */
     public void begin(String rates, SimulatedFleet world) {
         byPlace.clear();
         passing = Optional.of(new Passing(rates, world));
     }
 
-    /** From now on nothing goes wrong. */
+    /** Stops injecting faults. */
     public void end() {
         passing = Optional.empty();
     }

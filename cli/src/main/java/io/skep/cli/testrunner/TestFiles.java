@@ -25,15 +25,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The test files of a topology: {@code *.skeptest.hcl}, {@code .json} or {@code .yaml} in its folder and in its folder of
- * tests.
+ * The test files of a topology: the {@code *.skeptest.hcl}, {@code .json} and {@code .yaml} files in its directory and
+ * in its test directory.
  *
- * @param files in the order of their names
- * @param problems what is wrong with how they are written
+ * @param files the parsed files, sorted by name
+ * @param problems the errors found while parsing them
  */
 public record TestFiles(List<TestFile> files, Diagnostics problems) {
 
-    /** The folder of tests where no other is named. */
+    /** The default test directory. */
     public static final String FOLDER = "tests";
 
     private static final Pattern NAME = Pattern.compile(".*\\.skeptest\\.(hcl|json|ya?ml)");
@@ -43,11 +43,11 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
     }
 
     /**
-     * Reads them.
+     * Finds and parses the test files.
      *
-     * @param folder the topology's
-     * @param tests the folder of tests, seen from there; it need not exist
-     * @param wanted only these, seen from the topology's folder; all where none is named
+     * @param folder the topology directory
+     * @param tests the test directory, relative to the topology directory; it need not exist
+     * @param wanted the files to read, relative to the topology directory; if empty, all files are read
      */
     public static TestFiles read(Path folder, Path tests, Collection<String> wanted) {
         Diagnostics problems = new Diagnostics();
@@ -69,7 +69,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         return all;
     }
 
-    /** For showing the lines that problems are about. */
+    /** Returns the sources, for showing the lines that diagnostics refer to. */
     public Sources sources() {
         return new Documents(files.stream().map(TestFile::document).toList());
     }
@@ -84,7 +84,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
                                     && !DirectoryFiles.isMetadata(file))
                             .forEach(file -> found.put(folder.relativize(file).toString(), file));
                 } catch (IOException failed) {
-                    throw new UncheckedIOException("cannot read the folder " + each, failed);
+                    throw new UncheckedIOException("Cannot read directory " + each, failed);
                 }
             }
         }
@@ -100,10 +100,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
             String name = Path.of(each).normalize().toString();
             Path file = found.get(name);
             if (file == null) {
-                throw new UserError("There is no test file " + each + ". "
-                        + (found.isEmpty()
-                                ? "There is none at all."
-                                : "There are: " + String.join(", ", found.keySet()) + "."));
+                throw new UserError("Test file " + each + " was not found. " + (found.isEmpty() ? "This topology has no test files." : "Available test files: " + String.join(", ", found.keySet()) + "."));
             }
             chosen.put(name, file);
         }
@@ -114,7 +111,7 @@ public record TestFiles(List<TestFile> files, Diagnostics problems) {
         try {
             return UserFiles.text(file);
         } catch (UserFiles.NotText notText) {
-            throw new UserError("The file " + name + " is no UTF-8 text: " + notText.getMessage() + ".", notText);
+            throw new UserError("File " + name + " is not valid UTF-8: " + notText.getMessage() + ".", notText);
         } catch (IOException failed) {
             throw new UserError("Cannot read " + name + ": " + UserFiles.reason(failed) + ".", failed);
         }

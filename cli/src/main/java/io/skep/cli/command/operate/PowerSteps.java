@@ -23,13 +23,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** What it takes to turn recorded hosts off and on, with what their swarm needs before and after. */
+/**
+ * Builds the steps that power hosts in the state off and on, including the swarm operations needed before and after.
+ */
 record PowerSteps(State state, ReadContext window, Topology topology) {
 
     /**
-     * Steps, one after the other.
+     * The steps of a power operation, in execution order.
      *
-     * @param refusal why none of them may be done
+     * @param refusal the reason why none of the steps may run, if the operation is refused
      */
     record Intended(List<Step> steps, Optional<String> refusal, List<Diagnostic> warnings) {
         Intended(List<Step> steps, Optional<String> refusal) {
@@ -37,7 +39,10 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
         }
     }
 
-    /** Turns some hosts off: their tasks go elsewhere before, and the managers that stay are a majority. */
+    /**
+     * Plans powering off some hosts. Their tasks are moved to other nodes first, and the remaining managers must have
+     * quorum.
+     */
     Intended stop(SortedSet<Address> hosts, Power off) throws RemoteException, InterruptedException {
         List<Address> members = hosts.stream().filter(this::member).toList();
         Optional<ShutdownPlan> absence =
@@ -53,7 +58,10 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
                 absence.map(ShutdownPlan::warnings).orElse(List.of()));
     }
 
-    /** Turns all hosts off. The managers go first: else they would start the tasks of each host on those that are left. */
+    /**
+     * Plans powering off all hosts. Managers stop first, because they would otherwise reschedule the tasks of each
+     * stopped host on the remaining ones.
+     */
     Intended stopAll(SortedSet<Address> hosts, Power off) {
         SortedSet<Address> managers = window.having("node", "role", "manager");
         List<Step> steps = hosts.stream()
@@ -63,7 +71,10 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
         return new Intended(steps, Optional.empty());
     }
 
-    /** Turns hosts on. Those that a command drained take tasks again; the swarm is asked for nothing else, as it may be off as a whole. */
+    /**
+     * Plans powering on hosts, and reactivating the nodes that a command drained. Makes no other request to the swarm,
+     * because the whole swarm may be powered off.
+     */
     Intended start(SortedSet<Address> hosts) {
         List<Step> steps = new ArrayList<>();
         List<Step> reached = new ArrayList<>();
@@ -82,7 +93,7 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
         return new Intended(steps, Optional.empty());
     }
 
-    /** Turns one host after the other off and on; each is back in the swarm before the next one goes. */
+    /** Plans a rolling restart. Each host is back in the swarm before the next one is powered off. */
     Intended restart(SortedSet<Address> hosts) throws RemoteException, InterruptedException {
         List<Step> steps = new ArrayList<>();
         List<Diagnostic> warnings = new ArrayList<>();
@@ -118,14 +129,17 @@ record PowerSteps(State state, ReadContext window, Topology topology) {
         return DrainOperations.surge(DrainCommand.spec(topology, Cluster.ADDRESS));
     }
 
-    /** Whether the topology asks for nothing else. */
+    /** Returns whether the topology leaves the node's availability unset or sets it to {@code active}. */
     private boolean mayHaveTasks(Address node) {
         return Values.textOf(DrainCommand.spec(topology, node), "availability")
                 .filter(word -> !word.equals("active"))
                 .isEmpty();
     }
 
-    /** An engine gives its containers the lowest free address as they start: in this order each has its own again. */
+    /**
+     * Sorts hosts by IP address. An engine assigns the lowest free address to each container that starts, so starting
+     * hosts in this order gives each its previous address.
+     */
     private List<Address> byAddress(Collection<Address> hosts) {
         return hosts.stream()
                 .sorted(Comparator.comparingInt((Address host) -> address(host).length())

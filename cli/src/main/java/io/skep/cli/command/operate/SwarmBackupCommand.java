@@ -22,7 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Takes an encrypted backup of the swarm from one of its managers, which is away for some seconds meanwhile. */
+/**
+ * Implements {@code skep swarm backup}, which takes an encrypted backup of the swarm from one manager. That manager is
+ * unavailable for a few seconds.
+ */
 @Command(
         name = "backup",
         description = {"Take an encrypted backup of the swarm.", "One manager's engine stops for a few seconds."},
@@ -56,8 +59,7 @@ public final class SwarmBackupCommand implements Callable<Integer> {
     private ExitCode backUp(CommandSession work, SwarmOperationRunner operating) throws InterruptedException {
         StateEncryption sealing = work.keeping().sealing();
         if (!sealing.seals()) {
-            throw new UserError("A backup holds the swarm's keys and secrets, so it is only written encrypted. Give a"
-                    + " passphrase with SKEP_STATE_PASSPHRASE, or a key in the topology: docs/guides/state.md.");
+            throw new UserError("A backup contains the swarm's keys and secrets, so it must be encrypted. Set SKEP_STATE_PASSPHRASE," + " or configure a key in the topology. See docs/guides/state.md.");
         }
         if (out != null) {
             BackupFile.refuseExisting(work.skep().directory().resolve(out));
@@ -96,15 +98,14 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         }
     }
 
-    /** The command as it was typed. */
+    /** Reconstructs the command line, so that messages can tell the user how to resume. */
     private String typed(CommandSession work) {
         return work.skep().typed() + " swarm backup" + (out == null ? "" : " -out=" + out)
                 + (host == null ? "" : " -host='" + host + "'") + (alone ? " -without-majority" : "");
     }
 
     private static String mayStay(BackupSource source) {
-        return RecoveryOperations.archive(source.root()) + " on " + source.address().label()
-                + " may be there still. It holds the swarm's keys: the next backup of that manager removes it, or you do.";
+        return "The archive " + RecoveryOperations.archive(source.root()) + " may still be on " + source.address().label() + ". It contains the swarm's keys. Delete it, or back up that manager again to remove it.";
     }
 
     private ExitCode fetched(CommandSession work, SwarmOperationRunner operating, BackupSource source, StateEncryption sealing, String typed)
@@ -124,11 +125,10 @@ public final class SwarmBackupCommand implements Callable<Integer> {
         }
         Optional<ExitCode> failed = operating.carriedOut(RecoveryOperations.fetched(address), typed);
         failed.ifPresent(_ -> operating.say(mayStay(source)));
-        operating.say("\nBackup of " + source.facts().cluster() + ", " + bytes / 1024 + " kB, encrypted and read back: "
-                + work.skep().seenFromShell(file));
+        operating.say("\nSaved a backup of swarm " + source.facts().cluster() + " (" + bytes / 1024 + " kB, encrypted and verified): " + work.skep().seenFromShell(file));
         if (source.facts().autolocked()) {
             operating.say(
-                    "The swarm is autolocked, so skep swarm restore refuses this backup: docs/guides/disaster-recovery.md.");
+                    "The swarm is autolocked, so `skep swarm restore` cannot restore this backup." + " See docs/guides/disaster-recovery.md.");
         }
         return failed.orElse(ExitCode.SUCCESS);
     }

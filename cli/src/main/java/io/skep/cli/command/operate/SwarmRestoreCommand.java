@@ -25,7 +25,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Has a swarm go on from a backup on one host; apply then joins the others. */
+/**
+ * Implements {@code skep swarm restore}, which restores a swarm from a backup onto one host. The next apply joins the
+ * other hosts to it.
+ */
 @Command(
         name = "restore",
         description = "Restore the swarm from a backup onto one host.",
@@ -86,11 +89,9 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
                     RecoveryOperations.restoration(state.get(), destination.host(), backup.facts(), operating.stamp());
             Optional<ExitCode> failed = operating.carriedOut(steps, typed);
             if (failed.isEmpty()) {
-                operating.say("\nThe swarm goes on from the backup, with one node. To join the others, type: "
-                        + work.skep().typed() + " apply");
+                operating.say("\nRestored the swarm from the backup, with one node. Run `" + work.skep().typed() + " apply` to join the other nodes.");
             }
-            failed.ifPresent(_ -> operating.say("Until it is done, " + RecoveryOperations.arrived(destination.root()) + " on "
-                    + destination.host().label() + " holds the swarm's keys."));
+            failed.ifPresent(_ -> operating.say("The archive " + RecoveryOperations.arrived(destination.root()) + " stays on " + destination.host().label() + " until the restore completes. It contains the swarm's keys."));
             return failed.orElse(ExitCode.SUCCESS);
         } catch (RemoteException silent) {
             operating.say("Nothing was restored: " + silent.getMessage());
@@ -100,7 +101,7 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
 
     private boolean asked(SwarmOperationRunner operating, State state, String typed) {
         if (!disaster) {
-            operating.say("\nNothing was done. To have it done, type: " + typed);
+            operating.say("\nNothing was done. To restore the swarm, run: " + typed);
             return false;
         }
         ConfirmationPrompt question = ConfirmationPrompt.name(options.skep().around(), state.topology());
@@ -112,9 +113,6 @@ public final class SwarmRestoreCommand implements Callable<Integer> {
     }
 
     private static String told(BackupMetadata facts, Address host) {
-        return "The swarm " + facts.cluster() + " will go on from what " + facts.host() + " (" + facts.address()
-                + ") held at " + facts.at() + ", on " + host.label() + " alone.\n"
-                + "What came after that is lost. The entries of all other nodes go: " + String.join(", ", facts.nodes())
-                + ".\nA node of the old swarm that is still there must not go on with it; apply has it join this one.";
+        return "Swarm " + facts.cluster() + " will be restored from the backup taken on " + facts.host() + " (" + facts.address() + ") at " + facts.at() + ", with " + host.label() + " as its only node.\n" + "All changes made after the backup will be lost. All other nodes will be removed from the swarm: " + String.join(", ", facts.nodes()) + ".\nSurviving nodes must not keep running the old swarm. The next apply joins them to the restored one.";
     }
 }

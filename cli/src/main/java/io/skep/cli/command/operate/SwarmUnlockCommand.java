@@ -14,7 +14,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Brings locked managers the key that somebody kept, where no manager is left that could tell it. */
+/**
+ * Implements {@code skep swarm unlock}, which unlocks autolocked managers with a key that the user saved. It is needed
+ * when no unlocked manager is left to provide the key.
+ */
 @Command(
         name = "unlock",
         description = {"Unlock autolocked managers with SKEP_UNLOCK_KEY.", "Needed only when all managers are locked."},
@@ -40,13 +43,13 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
                 manager -> key(work, manager),
                 manager -> operating.say(manager.label() + " is unlocked."));
         if (!result.failures().isEmpty()) {
-            operating.refuse("Not every manager could be unlocked: " + String.join("; ", result.failures()));
+            operating.refuse("Some managers could not be unlocked: " + String.join("; ", result.failures()));
             return ExitCode.FAILED;
         }
         operating.say(
                 result.unlocked() == 0
                         ? "No manager is locked. There is nothing to do."
-                        : "To see whether all is well, type: " + work.skep().typed() + " status");
+                        : "Run `" + work.skep().typed() + " status` to check the health of the swarm.");
         return ExitCode.SUCCESS;
     }
 
@@ -54,10 +57,7 @@ public final class SwarmUnlockCommand implements Callable<Integer> {
         String key = work.skep().environment().getOrDefault(KEY, "");
         if (key.isBlank()) {
             throw new UserError(
-                    manager.label() + " is locked, and " + KEY + " is not set. Put the key into it that docker"
-                            + " swarm unlock-key told when a manager was open, and type: "
-                            + work.skep().typed()
-                            + " swarm unlock");
+                    manager.label() + " is locked, and " + KEY + " is not set. Set it to the key that `docker swarm unlock-key`" + " printed while a manager was unlocked, then run `" + work.skep().typed() + " swarm unlock` again.");
         }
         return key.strip();
     }

@@ -32,8 +32,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /**
- * Answers expressions, one a line, about the topology and what is recorded of it. Looks at no host. Ends with the input,
- * or with {@code exit}; a failed expression in a pipe ends it with 1.
+ * Implements {@code skep console}, which evaluates one expression per line against the topology and the state, without
+ * contacting any host. It stops at the end of the input or at {@code exit}. If the input is piped and an expression
+ * fails, the exit code is 1.
  */
 @Command(
         name = "console",
@@ -82,7 +83,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             err.println(text.render(problem));
         }
         if (answer.value().isEmpty() && answer.problems().isEmpty()) {
-            err.println("This has no value, for a reason that was shown before.");
+            err.println("This expression has no value because of an earlier error.");
         }
         err.flush();
         answer.value()
@@ -92,7 +93,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         return answer.value().isPresent();
     }
 
-    /** With what is recorded in place of what is known after apply, where everything needed is. */
+    /**
+     * Replaces "known after apply" values with those in the state. Returns the value unchanged unless the state has all
+     * of them.
+     */
     private Value now(Value value, Optional<State> state) {
         if (state.isEmpty() || !OpaqueValues.hasLater(value)) {
             return value;
@@ -102,7 +106,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         try {
             return recorded.resolve(value);
         } catch (UserError _) {
-            return value; // not there yet: shown as known after apply
+            return value; // Not in the state yet, so it prints as "known after apply".
         }
     }
 
