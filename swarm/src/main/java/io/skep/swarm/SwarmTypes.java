@@ -52,15 +52,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** What this room offers: its kinds of resources, the blocks that ask for them, and the rules of their order. */
+/**
+ * The entry point of the swarm module. Provides its resource types, the topology blocks that declare them, and the
+ * rules that order their steps.
+ */
 public final class SwarmTypes {
 
     private SwarmTypes() {}
 
     /**
-     * The kinds {@code swarm node legacy_swarm config_network network secret config volume service}.
+     * Returns the resource types {@code swarm node legacy_swarm config_network network secret config volume service}.
      *
-     * @param engineChecks the steps that prove that a node's engine works after a reboot
+     * @param engineChecks returns the steps that verify a node's engine after a reboot
      */
     public static List<ResourceType> resources(Function<Address, List<Step>> engineChecks) {
         return List.of(
@@ -76,8 +79,8 @@ public final class SwarmTypes {
     }
 
     /**
-     * The blocks {@code swarm config_network network secret config volume service stack}; what a host is in a swarm or a legacy swarm is
-     * written inside its own block.
+     * Returns the block types {@code swarm config_network network secret config volume service stack}. A host's
+     * membership in a swarm or a legacy swarm is declared inside its {@code host} block instead.
      */
     public static List<BlockType> blocks() {
         return List.of(
@@ -91,7 +94,7 @@ public final class SwarmTypes {
                 new StackBlock());
     }
 
-    /** The rules, in the order in which the planner runs them. */
+    /** Returns the ordering rules in the order in which the planner runs them. */
     public static List<OrderRule> rules() {
         return List.of(
                 new ForbidSwarmReplacement(),
@@ -119,9 +122,11 @@ public final class SwarmTypes {
     }
 
     /**
-     * The same resources with what no single block can say: where nodes are wanted and no swarm is written there is one
-     * with usual settings, and the swarm needs the engines of its managers, so that they are looked at before it. Config networks that name no
-     * hosts are on every node. Services that do not say how they log do as the swarm's block says.
+     * Returns the resources with the defaults and dependencies that span several blocks.
+     *
+     * <p>If there are nodes but no {@code swarm} block, a swarm with default settings is added. The swarm depends on
+     * the engines of its managers, so that they are refreshed before it. Config networks that list no hosts are placed
+     * on every node. Services without logging settings inherit those of the {@code swarm} block.
      */
     public static SortedMap<Address, Resource> completed(SortedMap<Address, Resource> resources) {
         TreeMap<Address, Resource> completed = new TreeMap<>(resources);
@@ -140,7 +145,7 @@ public final class SwarmTypes {
                     .forEach(node -> needs.add(node.address().as("engine")));
             return new Resource(swarm.address(), swarm.spec(), needs, swarm.place());
         });
-        // Also where it is to be off: it is on until the swarm has been changed.
+        // This includes autolock = false, because autolock stays enabled until the swarm has been updated.
         boolean autolockIsNamed = Optional.ofNullable(completed.get(Cluster.ADDRESS))
                 .flatMap(swarm -> Values.boolOf(swarm.spec(), Autolock.SETTING))
                 .isPresent();

@@ -1,4 +1,7 @@
-/** What is done to a cluster through the Engine API: nodes, networks, services and the rules of their order. */
+/**
+ * The entry point of the swarm module, which manages a cluster through the Docker Engine API. The subpackages implement
+ * nodes, networks, services and the rules that order their steps.
+ */
 @NullMarked
 package io.skep.swarm;
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Fake hosts with engines, and the few words tests need to make a swarm of them. */
+/** A test fixture of fake hosts with engines, with shortcuts for forming a swarm from them. */
 public final class Fleet {
 
     public static final Ownership OURS = new Ownership("shop", "3f0c6f3e-0000-4000-8000-000000000001");
@@ -47,7 +47,9 @@ public final class Fleet {
         return Objects.requireNonNull(engines.get(name));
     }
 
-    /** Begins a swarm and joins hosts, managers first, each written {@code a=manager}. */
+    /**
+     * Initializes a swarm and joins the members, each given in the form {@code a=manager}. Managers must come first.
+     */
     public Fleet formed(String... members) throws RemoteException, InterruptedException {
         FakePlanContext planned = new FakePlanContext();
         for (String member : members) {
@@ -64,17 +66,17 @@ public final class Fleet {
         return node.steps(new Change.Create(address, spec(role), false), new FakePlanContext());
     }
 
-    /** The steps of a change of role in a swarm that stays. */
+    /** Returns the steps that change a node's role in a swarm that is not being destroyed. */
     public List<Step> role(Address address, String from, String to) {
         return node.steps(new Change.Update(address, spec(from), spec(to), List.of()), staying());
     }
 
-    /** The steps that take a node out of a swarm that stays. */
+    /** Returns the steps that remove a node from a swarm that is not being destroyed. */
     public List<Step> removal(Address address, String role) {
         return node.steps(new Change.Delete(address, spec(role), "gone"), staying());
     }
 
-    /** A plan that still wants a manager. */
+    /** Returns a plan context that still has a manager, so that the swarm is not destroyed. */
     public static FakePlanContext staying() {
         return new FakePlanContext().wants(Address.of("node", "stays"), spec("manager"));
     }
@@ -83,7 +85,7 @@ public final class Fleet {
         return world.look(node, address, Optional.of(spec(role)));
     }
 
-    /** The swarm that a host is in. */
+    /** Returns the swarm that a host belongs to. */
     public FakeSwarm swarmOf(String name) {
         return Objects.requireNonNull(engine(name).swarm());
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Swarms that outlive the process: what is kept of them is enough to go on. */
+/** Tests that fake swarms can be persisted and loaded by another process. */
 class KeptSwarmsTest {
 
     private final TreeMap<String, String> pieces = new TreeMap<>();
@@ -32,7 +32,7 @@ class KeptSwarmsTest {
     };
 
     @Test
-    void a_swarm_is_read_back_with_its_nodes_services_and_versions() throws Exception {
+    void reloads_a_swarm_with_its_nodes_services_and_versions() throws Exception {
         FakeSwarms swarms = new FakeSwarms(new TreeMap<>(), keeper);
         EngineApi first = new EngineApi("a", new FakeEngine("a", "10.0.0.1", swarms));
         EngineApi second = new EngineApi("b", new FakeEngine("b", "10.0.0.2", swarms));
@@ -63,7 +63,7 @@ class KeptSwarmsTest {
     }
 
     @Test
-    void engines_of_two_worlds_never_meet() throws Exception {
+    void engines_of_separate_simulations_cannot_join_each_other() throws Exception {
         EngineApi one = new EngineApi("a", new FakeEngine("a", "10.0.0.1", new FakeSwarms()));
         one.post(ApiPath.to("/swarm/init"), EngineJson.parse("{\"Spec\":{}}"));
         String token =

@@ -16,7 +16,10 @@ import io.skep.swarm.fake.FakeSwarmContext;
 import java.util.List;
 import java.util.Optional;
 
-/** One resource as a topology that changes has it: looked at, compared, and changed in place, as a planner would. */
+/**
+ * Takes one resource through successive topology changes. It refreshes, diffs and updates the resource in place, as the
+ * planner would.
+ */
 public final class Replan {
 
     private final FakeSwarmContext world;
@@ -24,7 +27,7 @@ public final class Replan {
     private final Address address;
     private Entries recorded;
 
-    /** A resource that was made as asked for. */
+    /** Creates a fixture for a resource that was already created from the given spec. */
     public Replan(FakeSwarmContext world, ResourceType type, Address address, Entries recorded) {
         this.world = world;
         this.type = type;
@@ -32,23 +35,23 @@ public final class Replan {
         this.recorded = recorded;
     }
 
-    /** What a plan would change. */
+    /** Returns the differences that a plan would show. */
     public List<Difference> differences(Entries wanted) throws InterruptedException {
         RefreshTarget target = new RefreshTarget(address, Optional.of(wanted), Optional.of(recorded), world.outputs(address));
         if (!(type.look(world, target) instanceof Observed.Present seen)) {
-            throw new AssertionError(address + " is not there");
+            throw new AssertionError(address + " does not exist");
         }
         world.learned(address, seen.outputs());
         return new Differ(new SecretDigest(Fleet.OURS.lineage()))
                 .differences(type.schema(), wanted, recorded, seen.values());
     }
 
-    /** The steps of a plan. */
+    /** Returns the steps that update the resource to the given spec. */
     public List<Step> steps(Entries wanted) throws InterruptedException {
         return type.steps(new Change.Update(address, recorded, wanted, differences(wanted)), new FakePlanContext());
     }
 
-    /** Plans and applies. */
+    /** Plans and applies an update to the given spec. */
     public void to(Entries wanted) throws RemoteException, InterruptedException {
         world.run(steps(wanted));
         recorded = wanted;

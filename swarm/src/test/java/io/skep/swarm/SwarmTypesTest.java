@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 class SwarmTypesTest {
 
     @Test
-    void every_step_of_every_kind_has_a_name_of_its_own_under_which_a_plan_stores_it() {
+    void every_step_type_has_a_unique_name_for_saved_plans() {
         List<String> names = SwarmTypes.resources(_ -> List.of()).stream()
                 .flatMap(type -> type.acts().entrySet().stream())
-                .distinct() // secrets and configs share theirs
+                .distinct() // Secrets and configs share their step types.
                 .map(Map.Entry::getKey)
                 .toList();
         assertThat(names).doesNotHaveDuplicates().hasSize(52);
@@ -40,7 +40,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void steps_hold_only_what_a_plan_can_store() {
+    void steps_have_only_components_that_a_plan_can_store() {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             for (Class<? extends Step> act : type.acts().values()) {
                 for (var component : act.getRecordComponents()) {
@@ -51,7 +51,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void every_attribute_says_what_it_means() {
+    void every_attribute_has_a_description() {
         for (ResourceType type : SwarmTypes.resources(_ -> List.of())) {
             assertThat(type.schema().attributes())
                     .extracting(Attribute::meaning)
@@ -60,7 +60,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void the_attributes_of_a_service_and_their_values_when_left_out() {
+    void service_schema_has_the_expected_defaults_and_blocks() {
         ResourceType service = SwarmTypes.resources(_ -> List.of()).getLast();
         assertThat(service.schema().attributes().stream().map(each -> each.name() + "=" + each.otherwise()))
                 .contains(
@@ -88,7 +88,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void a_service_needs_the_swarm_and_its_networks() {
+    void a_service_depends_on_the_swarm_and_its_networks() {
         Entries body = Entries.NONE
                 .with("image", Values.text("redis"))
                 .with("networks", Values.texts(List.of("showcase", "each[\"a\"]")));
@@ -102,7 +102,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void the_swarm_has_one_address_whatever_its_block_is_called() {
+    void the_swarm_address_does_not_depend_on_the_block_label() {
         Resource swarm = block("swarm")
                 .resources(item("swarm.anything", Entries.NONE.with("subnet_size", Values.number(26))))
                 .getFirst();
@@ -111,7 +111,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void a_node_needs_its_host_its_engine_and_the_swarm() {
+    void a_node_depends_on_its_host_its_engine_and_the_swarm() {
         Resource node =
                 NodeType.resource(Address.each("host", "worker", "charlie"), Fleet.spec("worker"), "main.hcl:3:3");
         assertThat(node.address()).hasToString("node.worker[\"charlie\"]");
@@ -121,7 +121,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void nodes_without_a_swarm_block_have_a_swarm_of_usual_settings_that_needs_its_managers_engines() {
+    void nodes_without_a_swarm_block_imply_a_default_swarm_that_depends_on_the_manager_engines() {
         TreeMap<Address, Resource> resources = new TreeMap<>();
         for (String name : List.of("a", "b")) {
             Resource node = NodeType.resource(
@@ -134,7 +134,7 @@ class SwarmTypesTest {
     }
 
     @Test
-    void services_without_a_log_of_their_own_have_the_swarms_of_which_no_engine_keeps_anything() throws Exception {
+    void services_inherit_the_swarm_log_block_which_causes_no_diff_on_the_swarm() throws Exception {
         Entries usual = log("syslog");
         Entries own = log("none");
         TreeMap<Address, Resource> resources = new TreeMap<>();

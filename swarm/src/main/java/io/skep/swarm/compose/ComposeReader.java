@@ -20,7 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the files of one stack, and reports what cannot be read where it is asked for. Used by one thread. */
+/**
+ * Reads the Compose files and env files of one stack. A file that cannot be read is reported as a diagnostic at the
+ * location that references it. Not thread-safe.
+ */
 public final class ComposeReader {
 
     private static final int MAX_LISTED_LINES = 20;
@@ -48,10 +51,11 @@ public final class ComposeReader {
     }
 
     /**
-     * A Compose file with its variables filled in and its paths seen from the topology's folder; empty where it cannot be read.
+     * Reads a Compose file, interpolates its variables and makes its paths relative to the topology directory. Returns
+     * empty if the file cannot be read.
      *
-     * @param folder at which its paths begin
-     * @param asked where it is asked for
+     * @param folder the directory that the file's paths are relative to
+     * @param asked the location that references the file
      */
     Optional<Mapping> compose(String path, String folder, ComposeVariables variables, SourceRange asked) {
         try {
@@ -65,7 +69,7 @@ public final class ComposeReader {
         }
     }
 
-    /** How a file of variables is used, which decides how it is parsed. */
+    /** How an env file is used, which determines how it is parsed. */
     public enum EnvFormat {
         /** Variables for interpolation, such as {@code .env}. */
         INTERPOLATION,
@@ -76,9 +80,10 @@ public final class ComposeReader {
     }
 
     /**
-     * The variables of a file; empty where it cannot be read, which is an error only where it is required.
+     * Reads the variables of an env file. Returns empty if the file cannot be read. A missing file is an error only if
+     * it is required.
      *
-     * @param earlier the variables of the files before this one
+     * @param earlier looks up the variables of the preceding env files
      */
     public Optional<EnvFile.Parsed> variables(
             String path,
@@ -129,7 +134,7 @@ public final class ComposeReader {
         } catch (IOException failed) {
             unreadable(path, failed, asked);
         } catch (Interpolation.Wrong wrong) {
-            Diagnostic error = Diagnostic.error("Wrong file of variables", path + ": " + wrong.words(), asked);
+            Diagnostic error = Diagnostic.error("Invalid env file", path + ": " + wrong.words(), asked);
             problems.add(
                     format == EnvFormat.SERVICE
                             ? error.withHint(
@@ -167,12 +172,15 @@ public final class ComposeReader {
         }
     }
 
-    /** The variables with those of {@code .env} in a folder under them. */
+    /**
+     * Returns the variables extended by those of the {@code .env} file in a directory, which have the lowest
+     * precedence.
+     */
     public ComposeVariables withDotEnv(ComposeVariables variables, String folder, SourceRange asked) {
         return variables.under(fileVariables(new FilePaths(folder).of(".env"), false, variables, asked));
     }
 
-    /** The variables of a file, each with where its value is to be had again. */
+    /** Reads the variables of an env file, each with the information needed to read its value again during apply. */
     Map<String, FileVariable> fileVariables(String path, boolean required, ComposeVariables around, SourceRange asked) {
         Map<String, FileVariable> found = new TreeMap<>();
         variables(path, EnvFormat.INTERPOLATION, required, around, _ -> Optional.empty(), asked)
@@ -191,7 +199,7 @@ public final class ComposeReader {
         return found;
     }
 
-    /** What a file holds; empty where it cannot be read. */
+    /** Returns the content of a file, or reports an error and returns empty if it cannot be read. */
     public Optional<byte[]> bytes(String path, SourceRange asked) {
         try {
             return Optional.of(beside.bytes(path));
@@ -203,10 +211,10 @@ public final class ComposeReader {
 
     private void unreadable(String path, IOException why, SourceRange asked) {
         String detail = switch (why) {
-            case NoSuchFileException _ -> "There is no file " + path + ".";
-            case UserFiles.NotText invalid -> "The file " + path + " is no UTF-8 text: " + invalid.getMessage() + ".";
-            default -> "Reading " + path + " failed: " + UserFiles.reason(why) + ".";
+            case NoSuchFileException _ -> "File " + path + " does not exist.";
+            case UserFiles.NotText invalid -> "File " + path + " is not valid UTF-8: " + invalid.getMessage() + ".";
+            default -> "Failed to read " + path + ": " + UserFiles.reason(why) + ".";
         };
-        problems.error("File cannot be read", detail, asked);
+        problems.error("Cannot read file", detail, asked);
     }
 }

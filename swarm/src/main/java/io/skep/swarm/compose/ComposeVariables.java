@@ -11,42 +11,49 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The variables a Compose file sees: those of the stack's block, then those of the process, then those of {@code .env}.
+ * The variables available for interpolation in a Compose file. The {@code stack} block takes precedence over the
+ * process environment, which takes precedence over {@code .env}.
  *
- * @param block {@code environment} of the block; may hold secrets
- * @param process the process's environment
- * @param file what {@code .env} says
+ * @param block the {@code environment} of the {@code stack} block, which may contain sensitive values
+ * @param process the process environment
+ * @param file the variables defined in {@code .env}
  */
 public record ComposeVariables(Entries block, Map<String, String> process, Map<String, FileVariable> file) {
 
-    /** The same with another {@code .env} under it: of an included file. */
+    /**
+     * Returns a copy that falls back to the variables of another {@code .env} file, such as that of an included Compose
+     * file.
+     */
     ComposeVariables under(Map<String, FileVariable> more) {
         Map<String, FileVariable> all = new TreeMap<>(more);
         all.putAll(file);
         return new ComposeVariables(block, process, all);
     }
 
-    /** The value of a variable in clear. */
+    /** Returns the value of a variable as plain text, even if it is sensitive. */
     Optional<String> text(String name) {
         return value(name).flatMap(value -> Values.textOf(Entries.NONE.with(name, value), name));
     }
 
-    /** Whether only {@code .env} sets a variable. */
+    /** Returns whether a variable is set only in {@code .env}. */
     public boolean isFromFile(String name) {
         return block.get(name) instanceof Value.Nothing && !process.containsKey(name) && file.containsKey(name);
     }
 
-    /** Whether a variable is secret. */
+    /** Returns whether a variable is sensitive. */
     public boolean secret(String name) {
         return sensitive(name).isPresent();
     }
 
-    /** The value of a variable that is sensitive in the block, or that {@code .env} derives from one. */
+    /**
+     * Returns the value of a variable that is sensitive in the block, or that {@code .env} derives from a sensitive
+     * variable.
+     */
     Optional<Secret> sensitive(String name) {
         return value(name).filter(Secret.class::isInstance).map(Secret.class::cast);
     }
 
-    /** The value of a variable, which may be secret. */
+    /** Returns the value of a variable, which may be sensitive. */
     public Optional<Value> value(String name) {
         if (!(block.get(name) instanceof Value.Nothing)) {
             return Optional.of(block.get(name));
@@ -57,7 +64,10 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
                 .or(() -> Optional.ofNullable(file.get(name)).map(this::fromFile));
     }
 
-    /** A plain copy of a secret is that secret, so a saved plan can compute it again. */
+    /**
+     * Returns the value of a {@code .env} variable. An exact copy of a secret is returned as that secret, so that a
+     * saved plan can recompute it.
+     */
     private Value fromFile(FileVariable variable) {
         Value text = Values.text(variable.text());
         return variable.derivedFrom()
@@ -65,12 +75,15 @@ public record ComposeVariables(Entries block, Map<String, String> process, Map<S
                 .orElse(text);
     }
 
-    /** The value of a variable as a secret, whose source says where it is to be had again. */
+    /** Returns the value of a variable as a secret whose source expression can read it again during apply. */
     public Optional<Value> asSecret(String name) {
         return value(name).map(value -> value instanceof Value.Text ? new Secret(value, source(name)) : value);
     }
 
-    /** The environment, or {@code .env} where that alone has it and says it in one line. */
+    /**
+     * Returns an expression that reads a variable again. It reads {@code .env} if only that file sets the variable and
+     * the value is a single-line literal. Otherwise it reads the process environment.
+     */
     private Source source(String name) {
         Source environment = new Source("environment(" + ValuePrinter.quoted(name) + ")", Entries.NONE);
         return process.containsKey(name)

@@ -14,9 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Files of variables: {@code .env} and those of {@code env_file}. A line is {@code NAME=text}, with {@code export} before it or not;
- * text in single quotes is taken as it is, else variables are filled in; {@code #} begins a comment. A name alone takes its value
- * from around. Pure.
+ * Parses env files: {@code .env} and the files listed in {@code env_file}. Performs no I/O.
+ *
+ * <p>A line has the form {@code NAME=value}, optionally preceded by {@code export}. Values in single quotes are
+ * literal, and all others are interpolated. {@code #} starts a comment. A name without a value inherits its value from
+ * the environment.
  */
 public final class EnvFile {
 
@@ -26,13 +28,14 @@ public final class EnvFile {
     private static final Pattern ESCAPE = Pattern.compile("\\\\([abfnrtv\"\\\\$]|0[0-3][0-7]{2})");
 
     /**
-     * The content of a file.
+     * The result of parsing an env file.
      *
      * @param unsetLines the lines that refer to a variable that is not set
-     * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads differently
-     * @param inherited the variables whose last line is their name alone
+     * @param interpretedLines the lines that {@code docker stack deploy}, which takes every line literally, reads
+     *     differently
+     * @param inherited the variables whose last definition is a name without a value
      * @param expanded the names that values refer to
-     * @param derived the variables whose values depend on a sensitive one, each with a secret that it depends on
+     * @param derived the variables whose values depend on a sensitive variable, each with a secret that it depends on
      */
     public record Parsed(
             SequencedMap<String, String> variables,
@@ -55,7 +58,7 @@ public final class EnvFile {
     private final Function<String, Optional<Secret>> secrets;
     private final Map<String, Secret> derived = new TreeMap<>();
 
-    /** A secret that the value being read refers to. */
+    /** A secret that the value being parsed refers to. */
     private Optional<Secret> referenced = Optional.empty();
 
     private long length;
@@ -74,10 +77,11 @@ public final class EnvFile {
     }
 
     /**
-     * The variables of a file, in its order. Fails with a sentence that names a line and no value.
+     * Parses an env file and returns its variables in file order. Error messages contain a line number but never a
+     * value.
      *
-     * @param earlier the variables of the files before this one, which values may refer to
-     * @param secrets those of the variables in {@code around} that are sensitive
+     * @param earlier looks up the variables of the preceding env files, which values may refer to
+     * @param secrets looks up the variables in {@code environment} that are sensitive
      */
     static Parsed read(
             String text,
@@ -88,7 +92,7 @@ public final class EnvFile {
         return new EnvFile(text, around, earlier, secrets).parse(false);
     }
 
-    /** The variables of a file of {@code format: raw}: everything after the equals sign counts as it is. */
+    /** Parses an env file with {@code format: raw}, in which everything after the equals sign is literal. */
     static Parsed raw(String text, Function<String, Optional<String>> around) throws Wrong {
         return new EnvFile(text, around, _ -> Optional.empty(), _ -> Optional.empty()).parse(true);
     }
@@ -107,7 +111,7 @@ public final class EnvFile {
                 line(line, end);
             }
             if (found.size() > MAX_VARIABLES) {
-                throw new Wrong("A file may hold at most 100,000 variables.");
+                throw new Wrong("An env file can contain at most 100,000 variables.");
             }
             for (int index = start; index < Math.min(at, text.length()); index++) {
                 lineNumber += text.charAt(index) == '\n' ? 1 : 0;
@@ -119,7 +123,7 @@ public final class EnvFile {
     private void rawLine(String line) throws Wrong {
         int equals = line.indexOf('=');
         if (equals == 0) {
-            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+            throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
         }
         if (equals < 0) {
             inherit(line.strip());
@@ -146,14 +150,14 @@ public final class EnvFile {
     private void line(String line, int end) throws Wrong {
         Matcher beginning = BEGINNING.matcher(text).region(at, end);
         if (!beginning.lookingAt()) {
-            throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+            throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
         }
         String name = beginning.group(1);
         String written = beginning.group();
         at = beginning.end();
         if (written.indexOf('=') < 0 && written.indexOf(':') < 0) {
             if (at < end) {
-                throw new Wrong("Line " + lineNumber + " is not NAME=text.");
+                throw new Wrong("Line " + lineNumber + " does not have the form NAME=value.");
             }
             inherit(name);
         } else {

@@ -10,19 +10,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A variable of {@code .env}.
+ * A variable defined in a {@code .env} file.
  *
- * @param path of the file, relative to the topology's directory
+ * @param path the path of the file, relative to the topology directory
  * @param file the content of the file
- * @param derivedFrom a secret that its value depends on, which makes it sensitive too
+ * @param derivedFrom a secret that the value depends on, which makes the value sensitive too
  */
 record FileVariable(String path, String file, String name, String text, Optional<Secret> derivedFrom) {
 
-    /** The ways to write a value as it is: in single quotes, in double quotes, without any. */
+    /** Patterns for a literal value: single-quoted, double-quoted and unquoted. */
     private static final List<String> WAYS =
             List.of("'([^'\\n]*)'", "\"([^\"\\\\$\\n]*)\"", "([^'\"#$\\s](?:[^\\n$#]*[^\\n$#\\s])?)");
 
-    /** Where apply reads the value again; empty if that takes more than reading a line, as other variables are filled in. */
+    /**
+     * Returns an expression that reads the value from the file again during apply. Returns empty if the value cannot be
+     * read from a single line, for example because it interpolates other variables.
+     */
     Optional<Source> again() {
         return WAYS.stream()
                 .map(way -> "(?m)^[ \\t]*(?:export[ \\t]+)?"

@@ -11,7 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The networks of a fake swarm: they get subnets that do not overlap, and go only while nobody uses them. Guarded by the swarm. */
+/**
+ * Simulates the networks of a fake swarm. Networks get subnets that do not overlap, and can be removed only while they
+ * are unused. Guarded by the swarm's lock.
+ */
 final class FakeNetworks {
 
     private static final String KIND = "networks";
@@ -26,13 +29,13 @@ final class FakeNetworks {
         this.begun = begun;
     }
 
-    /** The one that an engine makes when a swarm begins. */
+    /** Returns whether a network is the default ingress network that the engine creates when it initializes a swarm. */
     static boolean enginesOwn(JsonNode network) {
         return network.path("Ingress").asBoolean(false)
                 && network.path("Labels").isEmpty();
     }
 
-    /** What a new network is, or why it is refused. */
+    /** Creates a network and returns its ID, or returns the engine's error response. */
     FakeResponse create(String prefix, ObjectNode body) {
         if (body.path("Ingress").asBoolean(false) && ingress().isPresent()) {
             return FakeResponse.refused(
@@ -59,7 +62,7 @@ final class FakeNetworks {
             network.put("Driver", "overlay");
         }
         if (network.path("Driver").asString("").equals("overlay") && !allocate(network, ipam)) {
-            // All that a swarm shows of a network that it took and could give no addresses.
+            // An empty driver is the only sign that a swarm accepted a network but could not allocate its addresses.
             network.put("Driver", "");
         }
         String id = store.add(KIND, prefix, network);
@@ -73,7 +76,7 @@ final class FakeNetworks {
         }
         for (JsonNode each : pools) {
             ObjectNode pool = (ObjectNode) each;
-            // The swarm keeps no auxiliary addresses.
+            // A swarm does not store auxiliary addresses.
             pool.remove("AuxiliaryAddresses");
             Optional<Cidr> subnet = ipv4(pool.path("Subnet").asString(""));
             if (subnet.isPresent()) {
@@ -91,7 +94,7 @@ final class FakeNetworks {
         return true;
     }
 
-    /** Why a network cannot be removed; empty where it can. */
+    /** Returns the error response for removing a network that is in use, or empty if it can be removed. */
     Optional<FakeResponse> held(String id, JsonNode network) {
         if (network.path("Ingress").asBoolean(false)) {
             return user(service -> publishes(service.path("Spec").path("EndpointSpec")))
@@ -131,10 +134,10 @@ final class FakeNetworks {
                 .findFirst();
     }
 
-    /** The next subnet of the pool that nobody has. */
+    /** Returns the next unallocated subnet of the default address pool. */
     private String free() {
         Cidr pool = ipv4(begun.path("DefaultAddrPool").path(0).asString("10.0.0.0/8"))
-                .orElseThrow(() -> new IllegalStateException("the fake engine knows IPv4 pools only"));
+                .orElseThrow(() -> new IllegalStateException("the fake engine supports only IPv4 address pools"));
         List<Cidr> taken = taken();
         Cidr next =
                 new Cidr(pool.network(), pool.bits(), begun.path("SubnetSize").asInt(24));

@@ -14,18 +14,21 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** The subnets of a network: as short attributes where there is one, else as blocks {@code pool}; pure. */
+/**
+ * Converts the address pools of a network between the spec and the Engine API. A spec holds a single pool as top-level
+ * attributes and multiple pools as {@code pool} blocks. Performs no I/O.
+ */
 final class AddressPools {
 
     static final String BLOCK = "pool";
-    /** Addresses that are left alone, by whose they are: engines keep them, swarms do not. */
+    /** The attribute that holds reserved addresses by name. Engines store these addresses, but swarms do not. */
     static final String AUXILIARY = "aux_addresses";
 
     private static final List<String> KEYS = List.of("subnet", "gateway", "ip_range", AUXILIARY);
 
     private AddressPools() {}
 
-    /** A single block says what the short attributes say. */
+    /** Returns the body with a single {@code pool} block rewritten as the equivalent top-level attributes. */
     static Entries settled(Entries body) {
         List<Entries> blocks = blocks(body);
         Entries settled = body;
@@ -37,7 +40,7 @@ final class AddressPools {
         return blocks.size() < 2 ? settled.with(BLOCK, Value.NOTHING) : settled;
     }
 
-    /** All pools of a spec, of either spelling; none where the swarm chooses. */
+    /** Returns all pools of a spec, in either notation. The list is empty if the swarm allocates the subnet. */
     static List<Entries> of(Entries spec) {
         List<Entries> blocks = blocks(spec);
         if (!blocks.isEmpty()) {
@@ -50,17 +53,17 @@ final class AddressPools {
         return single.entries().isEmpty() ? List.of() : List.of(single);
     }
 
-    /** The subnets of a spec that are known and are such. */
+    /** Returns the subnets of a spec, skipping those that are unknown or invalid. */
     static List<Cidr> subnets(Entries spec) {
         return of(spec).stream().flatMap(pool -> cidr(pool, "subnet").stream()).toList();
     }
 
-    /** The block of addresses under a key of a pool. */
+    /** Parses an attribute of a pool as a CIDR block. */
     static Optional<Cidr> cidr(Entries pool, String key) {
         return Values.textOf(pool, key).flatMap(Cidr::parse);
     }
 
-    /** {@code IPAM.Config}. */
+    /** Returns the pools of a spec as the API's {@code IPAM.Config} array. */
     static ArrayNode written(Entries spec) {
         ArrayNode documents = EngineJson.array();
         for (Entries pool : of(spec)) {
@@ -73,7 +76,10 @@ final class AddressPools {
         return documents;
     }
 
-    /** One pool as attributes, and all of them as blocks where there are more. */
+    /**
+     * Adds the pools in {@code IPAM.Config} to the observed values: a single pool as attributes, multiple pools as
+     * blocks.
+     */
     static void read(JsonNode documents, ObservedValues seeing) {
         List<Entries> pools = new ArrayList<>();
         for (JsonNode document : documents) {

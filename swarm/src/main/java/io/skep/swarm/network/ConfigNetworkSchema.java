@@ -9,7 +9,10 @@ import io.skep.plans.schema.Type;
 import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 
-/** What may be written in the block {@code config_network}. Only where it is can be changed; the rest makes it anew. */
+/**
+ * The schema of the {@code config_network} block. Only {@code hosts} can be updated in place. Every other attribute
+ * forces replacement.
+ */
 final class ConfigNetworkSchema {
 
     static final String HOSTS = "hosts";

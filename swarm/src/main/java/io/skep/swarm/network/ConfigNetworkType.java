@@ -26,12 +26,12 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Kind {@code config_network}: settings of networks, kept by the engine of each host that is named, for networks of the swarm that say {@code
- * config_from}. One that was changed by hand on one host is made anew there.
+ * The {@code config_network} resource type: a config-only network on the engine of each listed host, which swarm
+ * networks refer to with {@code config_from}. If it is changed outside skep on one host, it is recreated on that host.
  */
 public final class ConfigNetworkType implements ResourceType {
 
-    /** The block {@code config_network "name" { ... }}. */
+    /** Returns the block type for {@code config_network "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(new ConfigNetworkType(), _ -> List.of(), new NetworkValidator(), AddressPools::settled);
     }
@@ -69,7 +69,7 @@ public final class ConfigNetworkType implements ResourceType {
                 Optional<String> foreign =
                         network.flatMap(each -> OwnerLabels.foreign(each.path("Labels"), window.ownership()));
                 if (foreign.isPresent()) {
-                    return new Observed.Foreign("a network " + name + " is on " + ObjectNames.shown(host) + ": " + foreign.get());
+                    return new Observed.Foreign("network " + name + " exists on " + ObjectNames.shown(host) + ", but " + foreign.get());
                 }
                 Optional<Entries> there = network.map(ConfigNetworks::seen);
                 settings = settings.or(() -> there);
@@ -97,7 +97,7 @@ public final class ConfigNetworkType implements ResourceType {
                 yield steps;
             }
             case Change.Delete(Address address, Entries before, String _) -> removed(address, before, planned);
-            // The engine gives its delete and its create one by one.
+            // The planner passes the delete and the create of a replacement as separate changes.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
@@ -108,7 +108,7 @@ public final class ConfigNetworkType implements ResourceType {
         return steps;
     }
 
-    /** What goes with its host is not removed before. */
+    /** Returns the steps that remove the network from its hosts, skipping hosts that are being destroyed. */
     private static List<Step> removed(Address address, Entries spec, PlanContext planned) {
         List<Step> steps = new ArrayList<>();
         for (Address host : ConfigNetworks.hosts(spec)) {

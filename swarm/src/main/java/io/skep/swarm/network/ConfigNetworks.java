@@ -24,32 +24,35 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Networks of single engines that hold settings only, and who takes them from there. */
+/**
+ * Operations on config-only networks, which are local to one engine and hold the settings for swarm networks that refer
+ * to them with {@code config_from}.
+ */
 public final class ConfigNetworks {
 
     private static final String KIND = "config_network";
 
     private ConfigNetworks() {}
 
-    /** What its engines call one. */
+    /** Returns the Docker name of a config network. */
     static String name(Address address, Entries spec) {
         return Values.textOf(spec, ConfigNetworkSchema.NAME).orElseGet(() -> ObjectNames.docker(address));
     }
 
-    /** The hosts that a spec names. */
+    /** Returns the hosts that a spec lists. */
     static List<Address> hosts(Entries spec) {
         return Values.textsOf(spec, ConfigNetworkSchema.HOSTS).stream()
                 .map(text -> ObjectNames.referred("host", text))
                 .toList();
     }
 
-    /** An engine's own network of a name. */
+    /** Returns the engine's local network with the given name, if there is one. */
     static Optional<ObjectNode> find(EngineReader engine, String name) throws RemoteException, InterruptedException {
         return engine.find(ApiPath.to("/networks", name).with("scope", "local"))
                 .filter(network -> Networks.name(network).equals(name));
     }
 
-    /** The body of {@code POST /networks/create}. */
+    /** Returns the request body for {@code POST /networks/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
         document.put("Name", name(address, spec));
@@ -68,7 +71,7 @@ public final class ConfigNetworks {
         return document;
     }
 
-    /** What an engine tells of one, named as in the spec; without the hosts. */
+    /** Converts a network from the Engine API to spec attributes. The result does not include {@code hosts}. */
     static Entries seen(JsonNode network) {
         JsonNode ipam = network.path("IPAM");
         ObservedValues seeing = new ObservedValues()
@@ -82,14 +85,15 @@ public final class ConfigNetworks {
         return seeing.entries();
     }
 
-    /** What is recorded of one. */
+    /** Returns the outputs of a config network that are stored in the state. */
     static Entries outputs(JsonNode network) {
         return new ObservedValues().text("name", network.path("Name")).entries();
     }
 
     /**
-     * The same resources, where one that names no hosts is on every node, each needs the engines it is on, and networks need those that they take
-     * their settings from.
+     * Adds defaults and dependencies to the resources in place. A config network that lists no hosts is placed on every
+     * node. Each config network depends on the engines of its hosts, and each network depends on the config networks
+     * that its {@code config_from} names.
      */
     public static void complete(Map<Address, Resource> resources) {
         List<Resource> all = resources.values().stream()
@@ -129,7 +133,7 @@ public final class ConfigNetworks {
         return new Resource(resource.address(), resource.spec(), needs, resource.place());
     }
 
-    /** Hosts as a spec names them. */
+    /** Returns the hosts as the value of a spec's {@code hosts} attribute. */
     static Value texts(List<Address> hosts) {
         return Values.texts(
                 hosts.stream().map(ConfigNetworks::text).sorted().distinct().toList());

@@ -15,9 +15,10 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a network that holds settings on one host, unless ours is there as asked for already.
+ * Creates a config-only network on one host. Does nothing if a managed network with the desired settings already
+ * exists, and recreates it if its settings differ.
  *
- * @param host its address
+ * @param host the address of the host
  */
 public record CreateConfigNetwork(Address address, String host, Entries spec) implements Step {
 
@@ -42,8 +43,7 @@ public record CreateConfigNetwork(Address address, String host, Entries spec) im
                 there.flatMap(network -> OwnerLabels.foreign(network.path("Labels"), world.ownership()));
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.shown(target()) + ": a network " + name + " is there already: " + foreign.get()
-                            + ". Name yours otherwise, or remove it (docker network rm " + name + ")",
+                    ObjectNames.shown(target()) + ": network " + name + " already exists, but " + foreign.get() + ". Choose a different name, or remove it with `docker network rm " + name + "`",
                     false);
         }
         boolean asAsked = there.filter(network -> ConfigNetworks.seen(network).equals(ConfigNetworks.seen(document)))

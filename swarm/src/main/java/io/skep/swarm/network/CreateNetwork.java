@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes a network, unless ours is there already; under a name with a suffix while a former one still has its name. */
+/**
+ * Creates a network unless a managed one already exists. The name gets a suffix if a deposed network still uses the
+ * plain name.
+ */
 public record CreateNetwork(Address address, Entries spec) implements Step {
 
     private static final int DIGITS = 8;
@@ -59,20 +62,23 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
             there = Networks.of(manager, world, unrecorded);
         }
         ObjectNode network = there.orElseThrow(() -> new RemoteException(
-                manager.host() + ": the network " + ObjectNames.docker(address) + " it just made is not there", true));
+                manager.host() + ": network " + ObjectNames.docker(address) + " was not found after it was created", true));
         Optional<String> foreign = takenAs(wanted, network)
                 ? Optional.empty()
                 : Networks.foreign(world, address, world.outputs(address), network);
         if (foreign.isPresent()) {
             throw new RemoteException(
-                    "A network " + ObjectNames.docker(address) + " is in the swarm already: " + foreign.get()
-                            + ". Name yours otherwise, or remove it (docker network rm " + ObjectNames.docker(address) + ")",
+                    "Network " + ObjectNames.docker(address) + " already exists in the swarm, but " + foreign.get() + ". Choose a different name, or remove it with `docker network rm " + ObjectNames.docker(address) + "`",
                     false);
         }
         return NetworkDocument.ownOutputs(allocated(manager, world, network), Entries.NONE);
     }
 
-    /** A swarm takes a network first and gives it addresses later; where it cannot, it tells only its log, and the network never has a driver. */
+    /**
+     * Waits until the swarm has allocated the network's addresses, and removes the network on timeout. A swarm accepts
+     * a network first and allocates addresses later. It reports a failed allocation only in its log, and the network
+     * never gets a driver.
+     */
     private ObjectNode allocated(EngineApi manager, ApplyContext world, ObjectNode made)
             throws RemoteException, InterruptedException {
         ApiPath route = ApiPath.to("/networks", made.path("Id").asString(""));
@@ -82,9 +88,7 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
             if (!backoff.awaitNext()) {
                 manager.delete(route);
                 throw new RemoteException(
-                        "The swarm gives network " + ObjectNames.docker(address)
-                                + " no addresses, so it was removed again. Its subnet may be in use; and engine 28.5 takes none of IPv6."
-                                + " To see why, type on the leader: journalctl -u docker | grep 'Failed allocation'",
+                        "The swarm did not allocate addresses for network " + ObjectNames.docker(address) + ", so skep removed the network. Its subnet may already be in use." + " Docker Engine 28.5 also does not accept IPv6 subnets." + " To see the cause, run `journalctl -u docker | grep 'Failed allocation'` on the leader",
                         false);
             }
             network = manager.object(route);
@@ -92,7 +96,10 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
         return network;
     }
 
-    /** Whether it is one without marks that this act makes: a plan is not carried out where somebody else's has the name. */
+    /**
+     * Returns whether a network is the unlabeled {@code config_from} network that this step creates. It cannot belong
+     * to anyone else, because a plan is not applied if an unmanaged network has the name.
+     */
     private static boolean takenAs(Entries wanted, ObjectNode network) {
         return NetworkDocument.takes(wanted)
                 && OwnerLabels.unmarked(network.path("Labels"))
@@ -100,7 +107,10 @@ public record CreateNetwork(Address address, Entries spec) implements Step {
                         .equals(Optional.of(NetworkDocument.from(network)));
     }
 
-    /** The name beside a former one: by what it is asked to be, so that it is the same whenever it is tried again. */
+    /**
+     * Returns the name to use while a deposed network exists. The suffix is a hash of the request, so every retry uses
+     * the same name.
+     */
     private String another(ObjectNode document) {
         String digest = Sha256.hex(EngineJson.write(document).getBytes(StandardCharsets.UTF_8));
         return ObjectNames.docker(address) + "-" + digest.substring(0, DIGITS);

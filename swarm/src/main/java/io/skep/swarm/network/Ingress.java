@@ -11,12 +11,18 @@ import io.skep.swarm.manager.Managers;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The network of the routing mesh, of which a swarm has one: the engine's own, or one that was asked for. */
+/**
+ * Operations on the ingress network, which carries the routing mesh. A swarm has only one: either the engine's default
+ * or one declared in the topology.
+ */
 final class Ingress {
 
     private Ingress() {}
 
-    /** Removes the engine's own, where it is what carries the mesh; it goes only while no service publishes over it. */
+    /**
+     * Removes the default ingress network, if it exists, so that a custom one can be created. The engine allows this
+     * only while no service publishes a port through the routing mesh.
+     */
     static void makeWay(ApplyContext world, Address address) throws RemoteException, InterruptedException {
         Optional<String> gone = Managers.act(world, manager -> {
             Optional<ObjectNode> there = NetworkDocument.ingress(manager);
@@ -25,9 +31,7 @@ final class Ingress {
             }
             if (!OwnerLabels.address(there.get().path("Labels")).isEmpty()) {
                 throw new RemoteException(
-                        "The routing mesh is carried by the network "
-                                + Networks.name(there.get()) + " already, and a swarm has one. Take ingress out of "
-                                + ObjectNames.shown(address),
+                        "Network " + Networks.name(there.get()) + " is already the ingress network, and a swarm can have only one. Remove the ingress attribute from " + ObjectNames.shown(address),
                         false);
             }
             manager.delete(ApiPath.to("/networks", Networks.id(there.get())));
@@ -38,7 +42,7 @@ final class Ingress {
         }
     }
 
-    /** What the engine itself makes when a swarm begins. */
+    /** Returns the request that creates the same ingress network as the engine does when it initializes a swarm. */
     static ObjectNode usual() {
         return EngineJson.object().put("Name", "ingress").put("Driver", "overlay").put("Ingress", true);
     }

@@ -23,8 +23,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Takes our services off the networks that an address had before, by a rolling update of each: all of them are on the present one too by
- * now, so that at every moment any two tasks share one. A service that is not on it yet is put there.
+ * Detaches managed services from the deposed networks of a resource, with a rolling update of each service. By now the
+ * services are also attached to the current network, so any two tasks share a network at all times. A service that is
+ * not yet attached to the current network is attached to it.
  */
 public record LeaveDeposedNetwork(Address address) implements Step {
 
@@ -38,7 +39,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Take services off network " + ObjectNames.docker(address);
+        return "Detach services from network " + ObjectNames.docker(address);
     }
 
     @Override
@@ -51,7 +52,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
         for (String service : left) {
             world.poll(
                     LIMIT,
-                    "A service did not leave network " + ObjectNames.docker(address),
+                    "A service did not detach from network " + ObjectNames.docker(address),
                     () -> Managers.once(world, manager -> settled(manager, service)));
         }
         return Entries.NONE;
@@ -120,12 +121,7 @@ public record LeaveDeposedNetwork(Address address) implements Step {
             return Optional.of(true);
         }
         throw new RemoteException(
-                "Service "
-                        + service.map(each -> each.path("Spec").path("Name").asString(""))
-                                .orElse(id)
-                        + " did not leave the former network " + ObjectNames.docker(address) + ", its update is " + state
-                        + ": "
-                        + status.path("Message").asString(""),
+                "Service " + service.map(each -> each.path("Spec").path("Name").asString("")).orElse(id) + " did not detach from the deposed network " + ObjectNames.docker(address) + ". Its update state is " + state + ": " + status.path("Message").asString(""),
                 false);
     }
 }

@@ -22,7 +22,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A network as the engine's documents say it, both ways. */
+/**
+ * Converts between a network's spec and its JSON representation in the Engine API, and looks up swarm-scoped networks.
+ */
 final class NetworkDocument {
 
     static final String CONFIG_FROM = "config_from";
@@ -33,7 +35,10 @@ final class NetworkDocument {
 
     private NetworkDocument() {}
 
-    /** A body with what is spelled in two ways spelled in one. */
+    /**
+     * Returns the body with settings that have two notations (a single pool and the MTU) rewritten in their canonical
+     * form.
+     */
     static Entries settled(Entries body) {
         Entries settled = AddressPools.settled(body);
         Entries options = Values.entriesOf(body, "options");
@@ -44,20 +49,20 @@ final class NetworkDocument {
                 : settled;
     }
 
-    /** The swarm's network of a name; local networks of the manager's host do not count. */
+    /** Returns the swarm-scoped network with the given name. Local networks on the manager's host are ignored. */
     static Optional<ObjectNode> find(EngineReader manager, String name) throws RemoteException, InterruptedException {
         return filtered(manager, "name", name).stream()
                 .filter(network -> network.path("Name").asString("").equals(name))
                 .findFirst();
     }
 
-    /** The swarm's networks that pass one of the engine's filters. */
+    /** Returns the swarm-scoped networks that match an Engine API filter. */
     static List<ObjectNode> filtered(EngineReader manager, String filter, String text)
             throws RemoteException, InterruptedException {
         return inSwarm(manager, ApiPath.to("/networks").filtered(new TreeMap<>(Map.of(filter, List.of(text)))));
     }
 
-    /** The network that carries the routing mesh. */
+    /** Returns the ingress network, if there is one. */
     static Optional<ObjectNode> ingress(EngineReader manager) throws RemoteException, InterruptedException {
         return inSwarm(manager, ApiPath.to("/networks")).stream()
                 .filter(network -> network.path("Ingress").asBoolean(false))
@@ -71,7 +76,7 @@ final class NetworkDocument {
                 .toList();
     }
 
-    /** The body of {@code POST /networks/create}. */
+    /** Returns the request body for {@code POST /networks/create}. */
     static ObjectNode create(Address address, Entries spec, Ownership ownership) {
         ObjectNode document = EngineJson.object();
         document.put("Name", ObjectNames.docker(address));
@@ -83,12 +88,12 @@ final class NetworkDocument {
                 .bool("ingress", "Ingress")
                 .bool("ipv6", "EnableIPv6");
         if (Values.textOf(spec, "driver").filter(OVERLAY::equals).isEmpty()) {
-            // Only an overlay is one of the swarm without being told.
+            // Only the overlay driver defaults to swarm scope.
             document.put("Scope", "swarm");
         }
         Optional<String> from = Values.textOf(spec, CONFIG_FROM);
         if (from.isPresent()) {
-            // Engines refuse whatever else is said of it, marks included.
+            // The engine rejects all other settings on such a network, including the ownership labels.
             DocumentWriter.inner(document, "ConfigFrom").put("Network", from.get());
             return document;
         }
@@ -109,7 +114,7 @@ final class NetworkDocument {
         return document;
     }
 
-    /** What an engine tells of a network, named as in the spec. */
+    /** Converts a network from the Engine API to spec attributes. */
     static Entries seen(JsonNode network) {
         Entries options = new ObservedValues().map("options", network.path("Options")).entries();
         Entries others = Values.entriesOf(options, "options");
@@ -136,17 +141,19 @@ final class NetworkDocument {
         return seeing.entries();
     }
 
-    /** Whether a spec takes its settings from a network of each node, be its name known yet or not. */
+    /** Returns whether a spec sets {@code config_from}, even if the value is not known yet. */
     static boolean takes(Entries spec) {
         return !(spec.get(CONFIG_FROM) instanceof Value.Nothing);
     }
 
-    /** The network of each node that holds its settings; empty where it holds them itself. */
+    /**
+     * Returns the name of the config-only network that holds a network's settings, or an empty string if there is none.
+     */
     static String from(JsonNode network) {
         return network.path("ConfigFrom").path("Network").asString("");
     }
 
-    /** What is recorded of a network. */
+    /** Returns the outputs of a network that are stored in the state. */
     static Entries outputs(JsonNode network) {
         return new ObservedValues()
                 .text(NetworkType.ID, network.path("Id"))
@@ -154,7 +161,10 @@ final class NetworkDocument {
                 .entries();
     }
 
-    /** The same of one that is ours, given what is recorded: where it cannot bear our marks, the record says so. */
+    /**
+     * Returns the outputs of a managed network, carrying over the {@code imported} flag from the state. A network that
+     * cannot have ownership labels is flagged as imported, so that the state records its ownership.
+     */
     static Entries ownOutputs(JsonNode network, Entries recorded) {
         boolean bare = !from(network).isEmpty() && OwnerLabels.unmarked(network.path("Labels"));
         Entries outputs = OwnerLabels.kept(recorded, outputs(network));

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The networks of a live swarm as a topology would ask for them. Changes nothing. */
+/** Converts the networks of a running swarm to topology resources. Does not modify the swarm. */
 public final class NetworkImporter {
 
     private static final NonDefaultValues UNUSUAL = new NonDefaultValues(Map.of("ipam_driver", Values.text("default")));
@@ -28,7 +28,7 @@ public final class NetworkImporter {
 
     private NetworkImporter() {}
 
-    /** Those of the swarm, whoever made them, without the routing mesh. */
+    /** Returns all swarm-scoped networks except the ingress network, regardless of who created them. */
     public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/networks")).stream()
                 .filter(network -> network.path("Scope").asString("").equals("swarm"))
@@ -36,7 +36,10 @@ public final class NetworkImporter {
                 .toList();
     }
 
-    /** One of them. The subnet that the swarm chose for it is written: made anew, it would have no other. */
+    /**
+     * Converts one network. A subnet that the swarm allocated is written explicitly, so that the network keeps it if it
+     * is recreated.
+     */
     public static AdoptedResource of(ObjectNode network) {
         Address address = Address.of("network", Networks.name(network));
         Entries seen = NetworkDocument.seen(network);
@@ -53,7 +56,7 @@ public final class NetworkImporter {
         return new AdoptedResource(address, NetworkSchema.SCHEMA, body, Networks.id(network), unsaid);
     }
 
-    /** The first address, which an engine takes where nobody says another. */
+    /** Returns the first address of the subnet, which the engine uses as the default gateway. */
     private static Optional<String> usualGateway(Entries body) {
         return Values.textOf(body, "subnet")
                 .filter(subnet -> subnet.matches("[\\d.]+\\.0/\\d+"))

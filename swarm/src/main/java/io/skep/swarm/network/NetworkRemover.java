@@ -18,24 +18,32 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes networks of an address once no task uses them, and waits until they are gone from every node that answers. */
+/**
+ * Removes the networks of a resource once no task uses them, and waits until they are gone from every reachable node.
+ */
 final class NetworkRemover {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    /** A rolling update takes the time its settings give it. */
+    /**
+     * The timeout after services were detached. It is long because a rolling update takes as long as its settings
+     * require.
+     */
     private static final Duration OF_UPDATES = Duration.ofHours(1);
 
     private static final Duration ON_NODES = Duration.ofSeconds(30);
 
     private NetworkRemover() {}
 
-    /** Removes those of an address that are to go, by their ids. */
+    /** Removes the networks of a resource whose IDs match the predicate. */
     static Entries of(ApplyContext world, Address address, Predicate<String> goes)
             throws RemoteException, InterruptedException {
         return of(world, address, goes, LIMIT);
     }
 
-    /** The same once every service of ours has left them, while its tasks are still being replaced. */
+    /**
+     * Removes the matching networks after all managed services have been detached, allowing time for their tasks to be
+     * replaced.
+     */
     static Entries ofLeft(ApplyContext world, Address address, Predicate<String> goes)
             throws RemoteException, InterruptedException {
         return of(world, address, goes, OF_UPDATES);
@@ -80,7 +88,10 @@ final class NetworkRemover {
         return removed;
     }
 
-    /** Tasks that are shutting down hold a network for some time; a service that is none of ours may hold it for ever. */
+    /**
+     * Decides whether a failed removal can be retried. Tasks that are shutting down use a network briefly, but an
+     * unmanaged service may use it indefinitely.
+     */
     private static RemoteException held(EngineError error, boolean left) {
         boolean passes = error.words().contains("in use") || error.words().contains("active endpoints");
         return passes
@@ -88,7 +99,10 @@ final class NetworkRemover {
                 : error;
     }
 
-    /** Waits until no node has a network any more: made anew too early, its subnet would still be taken there. */
+    /**
+     * Waits until a network is gone from every node. If it were recreated earlier, its subnet would still be in use
+     * there.
+     */
     static void waitOnNodes(ApplyContext world, String name, String id) throws InterruptedException {
         for (Address node : world.outputs("node").keySet()) {
             waitOn(world, node, name, id);
@@ -99,15 +113,16 @@ final class NetworkRemover {
         try {
             world.poll(
                     ON_NODES,
-                    ObjectNames.shown(node) + ": the network is still there",
+                    ObjectNames.shown(node) + ": the network still exists",
                     () -> HostEngines.look(world, node)
                                     .find(ApiPath.to("/networks", id))
                                     .isPresent()
                             ? Optional.empty()
                             : Optional.of(true));
         } catch (RemoteException error) {
-            // A node that does not answer, or keeps it for a container of its own, must not hold up the removal.
-            world.say("Network " + name + " may linger on a node: " + ErrorText.of(error));
+            // A node that is unreachable, or that keeps the network for a standalone container, must not block the
+            // removal.
+            world.say("Network " + name + " may still exist on a node: " + ErrorText.of(error));
         }
     }
 }

@@ -11,7 +11,9 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 
-/** What may be written in the block {@code network}. Engines cannot change a network, so that all of it makes it anew. */
+/**
+ * The schema of the {@code network} block. The engine cannot update a network, so every attribute forces replacement.
+ */
 final class NetworkSchema {
 
     private static final Type TEXT = new Type.Text();

@@ -28,14 +28,16 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Kind {@code network}: a network that services on every node share. Engines cannot change one, so that a change makes another:
- * where the swarm can hold both, it is made first, services are on both while they move, and then the former one goes.
+ * The {@code network} resource type: a swarm-scoped network that services on all nodes share.
+ *
+ * <p>The engine cannot update a network, so every change replaces it. If both networks can exist at once, the new one
+ * is created first, services are attached to both while they move, and the deposed network is removed last.
  */
 public final class NetworkType implements ResourceType {
 
     static final String ID = "network_id";
 
-    /** The block {@code network "name" { ... }}. */
+    /** Returns the block type for {@code network "name" { ... }}. */
     public static BlockType block() {
         return new ClusterBlock(new NetworkType(), _ -> List.of(), new NetworkValidator(), NetworkDocument::settled);
     }
@@ -66,7 +68,7 @@ public final class NetworkType implements ResourceType {
         }
         Optional<String> foreign = Networks.foreign(window, target.address(), target.outputs(), network.get());
         return foreign.isPresent()
-                ? new Observed.Foreign("a network " + ObjectNames.docker(target.address()) + " is there: " + foreign.get())
+                ? new Observed.Foreign("network " + ObjectNames.docker(target.address()) + " exists, but " + foreign.get())
                 : new Observed.Present(
                         NetworkDocument.seen(network.get()),
                         NetworkDocument.ownOutputs(network.get(), target.outputs()));
@@ -98,7 +100,10 @@ public final class NetworkType implements ResourceType {
                         network.path("Labels"), window.ownership(), kind(), NetworkDocument.outputs(network)));
     }
 
-    /** The new one is made first and the services move to it, wherever the swarm can hold both. */
+    /**
+     * Returns true, because the replacement is created first and services move to it whenever both networks can exist
+     * at once.
+     */
     @Override
     public boolean madeFirst() {
         return true;
@@ -108,15 +113,15 @@ public final class NetworkType implements ResourceType {
     public Optional<String> alone(Address address, Entries before, Entries after) {
         if (Values.boolOf(after, "ingress").orElse(false)
                 || Values.boolOf(before, "ingress").orElse(false)) {
-            return Optional.of("a swarm has one routing mesh");
+            return Optional.of("a swarm can have only one ingress network");
         }
         if (NetworkDocument.takes(after) || NetworkDocument.takes(before)) {
-            return Optional.of("one with settings of the nodes is known by its name alone");
+            return Optional.of("a network with config_from can be identified only by its name");
         }
         for (Cidr wanted : AddressPools.subnets(after)) {
             for (Cidr there : AddressPools.subnets(before)) {
                 if (wanted.overlaps(there)) {
-                    return Optional.of("both would have the subnet " + wanted);
+                    return Optional.of("both networks would use the subnet " + wanted);
                 }
             }
         }
@@ -128,9 +133,9 @@ public final class NetworkType implements ResourceType {
         return switch (change) {
             case Change.Create(Address address, Entries after, boolean _) -> List.of(new CreateNetwork(address, after));
             case Change.Delete delete -> removal(delete, planned);
-            // The engine gives its delete and its create one by one.
+            // The planner passes the delete and the create of a replacement as separate changes.
             case Change.Replace _ -> List.of();
-            // Every attribute makes it anew, so there is no update.
+            // Every attribute forces replacement, so there is no in-place update.
             case Change.Update _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
@@ -139,7 +144,8 @@ public final class NetworkType implements ResourceType {
         Address address = delete.address();
         boolean stays = switch (planned.change(address)) {
             case Change.Delete _, Change.Forget _ -> false;
-            // No two networks have the same subnets, so that what is seen tells the former one from this one.
+            // No two networks have the same subnets, so the observed values distinguish the deposed network from the
+            // current one.
             case Change.Replace replace ->
                 replace.createFirst() || !replace.before().equals(delete.before());
             case Change.Create _, Change.Update _, Change.NoOp _ ->
@@ -149,7 +155,8 @@ public final class NetworkType implements ResourceType {
             return List.of(new LeaveDeposedNetwork(address), new RemoveDeposedNetwork(address));
         }
         if (delete.isOfFormer() && !(planned.change(address) instanceof Change.Replace)) {
-            // It was set aside for another that is not wanted any more: services have nowhere to move.
+            // The network was deposed for a replacement that is no longer in the topology, so services have no network
+            // to move to.
             return List.of(new RemoveDeposedNetwork(address));
         }
         boolean mesh = Values.boolOf(delete.before(), "ingress").orElse(false);

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a schema cannot say of the block {@code network}: that its addresses are some, and fit each other. */
+/**
+ * Validates the rules for {@code network} and {@code config_network} blocks that a schema cannot express, such as that
+ * addresses are well-formed and consistent with each other.
+ */
 final class NetworkValidator implements Consumer<EvaluatedBlock> {
 
     static final String MTU = "com.docker.network.driver.mtu";
@@ -38,7 +41,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Entries body = item.body();
         boolean blocks = !Values.itemsOf(body, AddressPools.BLOCK).isEmpty();
         if (blocks && Values.textOf(body, "subnet").isPresent()) {
-            wrong(item, "subnet", "has both subnet and a block pool. Write a block pool for each of its subnets.");
+            wrong(item, "subnet", "has both a subnet attribute and a pool block. Use one pool block for each subnet.");
         }
         List<Entries> pools = AddressPools.of(body);
         for (int each = 0; each < pools.size(); each++) {
@@ -51,7 +54,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                     wrong(
                             item,
                             AddressPools.BLOCK + "[0]",
-                            "has pools that overlap: " + subnets.get(one) + " and " + subnets.get(other) + ".");
+                            "has overlapping pools: " + subnets.get(one) + " and " + subnets.get(other) + ".");
                 }
             }
         }
@@ -61,7 +64,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         from(item);
     }
 
-    /** What an engine refuses of a network whose settings are each node's. */
+    /** Reports the settings that the engine rejects on a network with {@code config_from}. */
     private static void from(EvaluatedBlock item) {
         Entries body = item.body();
         if (!NetworkDocument.takes(body)) {
@@ -72,15 +75,14 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
                 wrong(
                         item,
                         key,
-                        "has config_from, and with it no " + key
-                                + ". Write that in the network that config_from names.");
+                        "cannot set " + key + " together with config_from. Set it on the network that config_from refers to.");
             }
         }
         if (Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
             wrong(
                     item,
                     NetworkDocument.CONFIG_FROM,
-                    "has config_from, which overlays cannot have. Write another driver, such as macvlan.");
+                    "sets config_from, which the overlay driver does not support. Use another driver, such as macvlan.");
         }
     }
 
@@ -88,20 +90,20 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Optional<String> subnet = Values.textOf(pool, "subnet");
         Optional<Cidr> block = subnet.flatMap(Cidr::parse);
         if (subnet.isPresent() && block.isEmpty()) {
-            wrong(item, at + "subnet", "has the subnet \"" + subnet.get() + "\"; one looks like 10.7.0.0/24.");
+            wrong(item, at + "subnet", "has an invalid subnet \"" + subnet.get() + "\". Use CIDR notation, such as 10.7.0.0/24.");
         } else if (subnet.isPresent()
                 && !subnet.get().equals(block.orElseThrow().toString())
                 && !block.get().isIpv6()) {
             wrong(
                     item,
                     at + "subnet",
-                    "has the subnet \"" + subnet.get() + "\", which does not begin there. Write " + block.get() + ".");
+                    "has the subnet \"" + subnet.get() + "\", which does not start at a network address. Use " + block.get() + ".");
         }
-        within(item, at, pool, "gateway", "one address, such as 10.7.0.1", block);
-        within(item, at, pool, "ip_range", "a part of a subnet, such as 10.7.0.128/25", block);
+        within(item, at, pool, "gateway", "a single address, such as 10.7.0.1", block);
+        within(item, at, pool, "ip_range", "a range in CIDR notation, such as 10.7.0.128/25", block);
         for (Value address : Values.entriesOf(pool, AddressPools.AUXILIARY).entries().values()) {
             Entries alone = pool.with(AddressPools.AUXILIARY, address);
-            within(item, at, alone, AddressPools.AUXILIARY, "one address each, such as 10.7.0.2", block);
+            within(item, at, alone, AddressPools.AUXILIARY, "a single address for each name, such as 10.7.0.2", block);
         }
     }
 
@@ -112,14 +114,14 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         }
         Optional<Cidr> part = key.equals("ip_range") ? text.flatMap(Cidr::parse) : text.flatMap(Cidr::parseAddress);
         if (part.isEmpty()) {
-            wrong(item, at + key, "has the " + key + " \"" + text.get() + "\"; it is " + form + ".");
+            wrong(item, at + key, "has an invalid " + key + " \"" + text.get() + "\". Use " + form + ".");
         } else if (!pool.entries().containsKey("subnet")) {
-            wrong(item, at + key, "has a " + key + " but no subnet. Write the subnet it is in.");
+            wrong(item, at + key, "sets " + key + " without a subnet. Add the subnet that contains it.");
         } else if (subnet.isPresent() && !subnet.get().contains(part.get())) {
             wrong(
                     item,
                     at + key,
-                    "has the " + key + " " + text.get() + ", which is not in its subnet " + subnet.get() + ".");
+                    "sets " + key + " to " + text.get() + ", which is outside its subnet " + subnet.get() + ".");
         }
     }
 
@@ -131,9 +133,9 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             wrong(
                     item,
                     "ipv6",
-                    "has ipv6 but no IPv6 subnet, and a swarm chooses none. Add pool { subnet = \"fd00:7::/64\" }.");
+                    "enables ipv6 but has no IPv6 subnet, and a swarm does not allocate one." + " Add pool { subnet = \"fd00:7::/64\" }.");
         } else if (given && !asked) {
-            wrong(item, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but not ipv6 = true.");
+            wrong(item, AddressPools.BLOCK + "[0]", "has an IPv6 subnet but does not set ipv6 = true.");
         }
     }
 
@@ -142,10 +144,10 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
         Values.longOf(item.body(), "mtu")
                 .filter(mtu -> mtu < least || mtu > MOST_MTU)
                 .ifPresent(mtu ->
-                        wrong(item, "mtu", "has an mtu of " + mtu + "; it is from " + least + " to " + MOST_MTU + "."));
+                        wrong(item, "mtu", "has an mtu of " + mtu + ". It must be between " + least + " and " + MOST_MTU + "."));
         if (Values.longOf(item.body(), "mtu").isPresent()
                 && Values.textMapOf(item.body(), "options").containsKey(MTU)) {
-            wrong(item, "mtu", "has mtu and the option " + MTU + ". Take the option out.");
+            wrong(item, "mtu", "sets both mtu and the option " + MTU + ". Remove the option.");
         }
     }
 
@@ -155,11 +157,11 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
             return;
         }
         if (!Values.textOf(body, "driver").filter("overlay"::equals).isPresent()) {
-            wrong(item, "driver", "carries the routing mesh, which only the driver overlay does.");
+            wrong(item, "driver", "is an ingress network, which requires the overlay driver.");
         }
         for (String key : List.of("attachable", "internal")) {
             if (Values.boolOf(body, key).orElse(false)) {
-                wrong(item, key, "carries the routing mesh and cannot be " + key + ".");
+                wrong(item, key, "is an ingress network and cannot be " + key + ".");
             }
         }
     }
@@ -167,7 +169,7 @@ final class NetworkValidator implements Consumer<EvaluatedBlock> {
     private static void wrong(EvaluatedBlock item, String key, String what) {
         item.problems()
                 .error(
-                        "Wrong network",
+                        "Invalid network",
                         item.address() + " " + what,
                         item.written().getOrDefault(key, item.place()));
     }

@@ -20,12 +20,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Which of the swarm's networks a resource is, and what services that refer to it mean. */
+/** Resolves network resources, and the references that services make to them, to networks in the swarm. */
 public final class Networks {
 
     private Networks() {}
 
-    /** The network of a resource: by its recorded id; else the one of its name or marks that is no former one. */
+    /**
+     * Returns the current network of a resource. It is looked up by the ID in the state, and then by ownership labels
+     * or name, ignoring deposed networks.
+     */
     static Optional<ObjectNode> of(EngineReader manager, ReadContext window, RefreshTarget target)
             throws RemoteException, InterruptedException {
         Address address = target.address();
@@ -44,14 +47,17 @@ public final class Networks {
         Optional<ObjectNode> found = candidates.stream()
                 .filter(network -> recorded.isEmpty() && isOf(window, address, network))
                 .findFirst()
-                // What others made under its name is in the way.
+                // An unmanaged network with the same name is returned too, because it is a conflict.
                 .or(() -> candidates.stream()
                         .filter(network -> name(network).equals(ObjectNames.docker(address)))
                         .findFirst());
         return found.isEmpty() ? found : manager.find(ApiPath.to("/networks", id(found.get())));
     }
 
-    /** Those with its plain name, and those that bear its address: a manager finds by whole names only. */
+    /**
+     * Returns the networks that have the resource's plain name or its address label. Both queries are needed because a
+     * manager matches only whole names.
+     */
     private static List<ObjectNode> candidates(EngineReader manager, Address address)
             throws RemoteException, InterruptedException {
         List<ObjectNode> candidates = new ArrayList<>(NetworkDocument.filtered(manager, "name", ObjectNames.docker(address)));
@@ -63,7 +69,7 @@ public final class Networks {
         return candidates;
     }
 
-    /** Every network that an address has or had, by the records and by the marks. */
+    /** Returns the current and deposed networks of a resource, identified by the state and by ownership labels. */
     static List<ObjectNode> all(EngineReader manager, ReadContext window, Address address)
             throws RemoteException, InterruptedException {
         List<ObjectNode> ours = new ArrayList<>();
@@ -75,7 +81,7 @@ public final class Networks {
         return ours;
     }
 
-    /** The ids of what an address had before, while it is still recorded. */
+    /** Returns the IDs of a resource's deposed networks that are still in the state. */
     static Set<String> formers(ReadContext window, Address address) {
         Set<String> ids = new HashSet<>();
         window.outputs(address.kind()).forEach((each, outputs) -> {
@@ -96,7 +102,7 @@ public final class Networks {
         if (begun(window, address, network)) {
             return true;
         }
-        // What was taken up bears no marks.
+        // An imported network has no ownership labels.
         return window.outputs(address.kind()).entrySet().stream()
                 .filter(each -> each.getKey().current().equals(address))
                 .anyMatch(each -> OwnerLabels.foreign(
@@ -108,7 +114,10 @@ public final class Networks {
                         .isEmpty());
     }
 
-    /** Why a network of its name is not ours; empty where it is. */
+    /**
+     * Returns the reason why a network with the resource's name is not managed by this state, or empty if it is
+     * managed.
+     */
     static Optional<String> foreign(ReadContext window, Address address, Entries recorded, ObjectNode network) {
         return begun(window, address, network)
                 ? Optional.empty()
@@ -116,8 +125,9 @@ public final class Networks {
     }
 
     /**
-     * Whether it is what an act of ours made whose end is not recorded. Engines let a network with settings of the nodes bear no marks; but
-     * nothing is begun where somebody else's has the name.
+     * Returns whether a network was created by a step whose result was not saved in the state. The engine allows no
+     * labels on a network with {@code config_from}. Matching by name is safe, because the step never starts if an
+     * unmanaged network has that name.
      */
     private static boolean begun(ReadContext window, Address address, ObjectNode network) {
         Entries outputs = window.outputs(address.kind()).get(address);
@@ -136,7 +146,7 @@ public final class Networks {
         return network.path("Name").asString("");
     }
 
-    /** The ids of the networks that a spec refers to, by what it calls them. */
+    /** Returns the IDs of the networks that a spec refers to, keyed by reference. */
     public static SortedMap<String, String> ids(EngineReader manager, ReadContext window, List<String> references)
             throws RemoteException, InterruptedException {
         TreeMap<String, String> ids = new TreeMap<>();
@@ -149,12 +159,15 @@ public final class Networks {
                     of(manager, window, target)
                             .map(Networks::id)
                             .orElseThrow(() ->
-                                    new RemoteException("The swarm has no network " + ObjectNames.docker(address), false)));
+                                    new RemoteException("Network " + ObjectNames.docker(address) + " does not exist in the swarm", false)));
         }
         return ids;
     }
 
-    /** The ids of what the networks that a spec refers to were before, on which a service stays until all have moved. */
+    /**
+     * Returns the IDs of the deposed instances of the networks that a spec refers to. A service stays attached to them
+     * until all services have moved.
+     */
     public static Set<String> formers(ReadContext window, List<String> references) {
         Set<String> ids = new HashSet<>();
         references.forEach(reference -> ids.addAll(formers(window, ObjectNames.referred("network", reference))));
@@ -162,8 +175,9 @@ public final class Networks {
     }
 
     /**
-     * What a spec calls the networks that a service is on, by their ids. One that was replaced counts as its successor where the
-     * service is on that too, or where there is none yet.
+     * Returns the names that a spec uses for the networks a service is attached to, keyed by network ID. A deposed
+     * network counts as its replacement if the service is also attached to the replacement, or if the replacement does
+     * not exist yet.
      */
     public static SortedMap<String, String> called(
             EngineReader manager, ReadContext window, List<String> references, List<String> attached)

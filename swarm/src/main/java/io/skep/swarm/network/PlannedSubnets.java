@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of the addresses of a network while its plan is made.
+ * The subnets of a network as far as they are known at plan time.
  *
- * @param chosen whether the topology says them; else the swarm chose them, or will
- * @param all its subnets; none where the swarm has not chosen yet
- * @param usable how many IPv4 addresses they have for use
+ * @param chosen whether the topology sets the subnets. Otherwise the swarm allocates them.
+ * @param all the subnets, or an empty list if the swarm has not allocated them yet
+ * @param usable the number of usable IPv4 addresses in the subnets
  */
 public record PlannedSubnets(boolean chosen, List<Cidr> all, long usable) {
 
-    /** Those of an overlay whose addresses the engine hands out itself; empty for any other network. */
+    /** Returns the subnets of an overlay network that uses the default IPAM driver, or empty for any other network. */
     public static Optional<PlannedSubnets> of(PlanContext planned, Address network) {
         Entries spec = planned.spec(network).orElse(Entries.NONE);
         boolean ours = says(spec, "driver", "overlay") && says(spec, "ipam_driver", "default");
@@ -46,7 +46,7 @@ public record PlannedSubnets(boolean chosen, List<Cidr> all, long usable) {
         return Optional.of(new PlannedSubnets(chosen, all, usable));
     }
 
-    /** The IPv4 subnets, for people. */
+    /** Formats the IPv4 subnets for a message. */
     public String shown() {
         return String.join(
                 " and ",

@@ -15,10 +15,10 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Removes a network that holds settings from one host; one that is not ours stays.
+ * Removes a config-only network from one host. A network that this state does not manage is left in place.
  *
- * @param host its address
- * @param name what its engine calls it
+ * @param host the address of the host
+ * @param name the Docker name of the network
  */
 public record RemoveConfigNetwork(Address address, String host, String name) implements Step {
 

@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
-/** Removes what an address had before; the network it has now, if one was made for it, stays. */
+/** Removes the deposed networks of a resource. Its current network, if one was created, is kept. */
 public record RemoveDeposedNetwork(Address address) implements Step {
 
     @Override
@@ -30,10 +30,10 @@ public record RemoveDeposedNetwork(Address address) implements Step {
                 : NetworkRemover.of(world, address, Networks.formers(world, address)::contains);
     }
 
-    /** The id of the network that an address has now. */
+    /** Returns the ID of the resource's current network. */
     static String present(ApplyContext world, Address address) throws RemoteException {
         return Values.textOf(world.outputs(address), NetworkType.ID)
                 .orElseThrow(() ->
-                        new RemoteException("It is not known which network of " + address + " is to stay", false));
+                        new RemoteException("Cannot determine which network of " + address + " to keep, because the state has no ID for it", false));
     }
 }

@@ -8,7 +8,10 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Set;
 
-/** Removes a network, whatever its name has become; those it had before are removed for themselves. */
+/**
+ * Removes the current network of a resource, even if its name has a suffix. Deposed networks are removed by their own
+ * steps.
+ */
 public record RemoveNetwork(Address address) implements Step {
 
     @Override

@@ -8,7 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
 
-/** Gives the swarm back a usual network for its routing mesh, once the one that was asked for is gone. */
+/** Recreates the default ingress network after a custom ingress network has been removed. */
 public record RestoreIngress(Address address) implements Step {
 
     @Override
@@ -18,7 +18,7 @@ public record RestoreIngress(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Make the usual network of the routing mesh again";
+        return "Restore the default ingress network";
     }
 
     @Override

@@ -13,18 +13,22 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a backup says of itself.
+ * Describes a swarm backup and the swarm at the time it was taken.
  *
- * @param topology name
- * @param lineage of the state that the swarm's objects are marked with
- * @param cluster id of the swarm
- * @param host the manager it was taken of, as people call it, its {@code node} id and {@code address} then
- * @param engine version of its engine
- * @param at when
- * @param autolocked whether it needs an unlock key to be started from
- * @param unlockKey that key; empty where it needs none. Only ever written sealed, never shown
- * @param nodes of the swarm then: {@code alpha (manager)}
- * @param sha256 of the archive, and its {@code bytes}
+ * @param topology the name of the topology
+ * @param lineage the state lineage in the ownership labels of the swarm's objects
+ * @param cluster the swarm ID
+ * @param host the display name of the manager that was backed up
+ * @param node the node ID of that manager
+ * @param address the IP address of that manager
+ * @param engine the engine version of that manager
+ * @param at when the backup was taken
+ * @param autolocked whether an unlock key is needed to start from the backup
+ * @param unlockKey the unlock key, or an empty string if none is needed. It is only written encrypted and is never
+ *     displayed.
+ * @param nodes the nodes of the swarm, each in the form {@code alpha (manager)}
+ * @param sha256 the checksum of the archive
+ * @param bytes the size of the archive
  */
 public record BackupMetadata(
         String topology,
@@ -44,26 +48,21 @@ public record BackupMetadata(
         nodes = List.copyOf(nodes);
     }
 
-    /** Fails if the backup belongs to another state, or is of an autolocked swarm. */
+    /** Fails if the backup belongs to another state or was taken from an autolocked swarm. */
     public void requireRestorable(State state) {
         if (!lineage.equals(state.lineage())) {
-            throw new UserError("The backup is of the swarm of another state (lineage " + lineage
-                    + ", topology " + topology + "), whose mark its objects bear. Bring that state back first:"
-                    + " a copy by skep state push, or by skep recover -lineage=" + lineage + ".");
+            throw new UserError("The backup belongs to a different state (lineage " + lineage + ", topology " + topology + "), and its objects are labeled with that lineage. Restore that state first:" + " push a copy with `skep state push`, or run `skep recover -lineage=" + lineage + "`.");
         }
         if (autolocked) {
-            throw new UserError("The backup is of an autolocked swarm, and no engine can go on from one alone"
-                    + " (moby/moby#36852). Turn autolock off before a backup is taken, and on again after it.");
+            throw new UserError("The backup was taken from an autolocked swarm, which Docker Engine cannot restore from a single" + " manager (moby/moby#36852). Disable autolock before taking a backup, and enable it again afterward.");
         }
     }
 
-    /** Fails if the state records another swarm than the one that was backed up. */
+    /** Fails if the swarm in the state is not the one that was backed up. */
     public void requireSameSwarm(ReadContext window) {
         Optional<String> other = Cluster.id(window).filter(id -> !id.equals(cluster));
         if (other.isPresent()) {
-            throw new UserError("The backup is of the swarm " + cluster + ", but the recorded one is "
-                    + other.get() + ", which was begun later. To go back to the older one, bring the state of that time"
-                    + " back first: skep state push COPY.");
+            throw new UserError("The backup is of swarm " + cluster + ", but the state contains swarm " + other.get() + ", which was initialized later. To return to the older swarm, first restore the state from that time" + " with `skep state push COPY`.");
         }
     }
 
@@ -107,7 +106,7 @@ public record BackupMetadata(
                 document.path("bytes").asLong(0));
     }
 
-    /** Tells all but the key. */
+    /** Returns a short description that never includes the unlock key. */
     @Override
     public String toString() {
         return "backup of " + cluster + " at " + at;

@@ -22,18 +22,20 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The manager a backup is taken of, and what the swarm is at that moment.
+ * The manager that a backup is taken from, with a description of the swarm at that time.
  *
- * @param address of its node
- * @param root where its engine keeps its data
- * @param managers how many there are
+ * @param address the address of the manager's node
+ * @param root the data root of its engine
+ * @param managers the number of managers in the swarm
  */
 public record BackupSource(Address address, String root, int managers, BackupMetadata facts) {
 
     /**
-     * Chooses one that answers: of those that do not lead the first by name, or the one that is asked for.
+     * Selects a reachable manager: the requested one, or else the first by name that is not the leader. The leader is
+     * selected by default only if it is the sole manager.
      *
-     * @param asked the address of its host, or its label where no other has that; empty for any
+     * @param asked the address of the manager's host, or its label if that is unique. Empty selects a manager
+     *     automatically.
      */
     public static BackupSource of(ReadContext window, Optional<String> asked, Instant at)
             throws RemoteException, InterruptedException {
@@ -51,9 +53,7 @@ public record BackupSource(Address address, String root, int managers, BackupMet
                         || named.filter(each.getKey().as("host")::equals).isPresent())
                 .filter(each -> asked.isPresent() || managers.size() == 1 || !leads(each.getValue()))
                 .findFirst()
-                .orElseThrow(() -> new UserError(asked.map(name -> name + " is none of the managers that answer: ")
-                                .orElse("There is no manager to back up that answers and does not lead: ")
-                        + candidates.keySet().stream().map(ObjectNames::shown).toList() + " answer."));
+                .orElseThrow(() -> new UserError(asked.map(name -> name + " is not a reachable manager. ").orElse("There is no reachable manager to back up other than the leader. ") + "Reachable managers: " + candidates.keySet().stream().map(ObjectNames::shown).toList() + "."));
         Address address = chosen.getKey();
         ObjectNode entry = chosen.getValue();
         String key =
@@ -75,7 +75,7 @@ public record BackupSource(Address address, String root, int managers, BackupMet
         return new BackupSource(address, DataRoot.of(HostEngines.look(window, address)), managers.size(), facts);
     }
 
-    /** What a backup of it says of itself, once its archive is there. */
+    /** Returns the backup's metadata with the checksum and size of its archive. */
     public BackupMetadata with(byte[] archive) {
         return new BackupMetadata(
                 facts.topology(),
@@ -96,24 +96,23 @@ public record BackupSource(Address address, String root, int managers, BackupMet
     /** Fails unless the swarm survives stopping this manager for the backup, or the user has accepted the loss of quorum. */
     public void requireSafeToStop(boolean acceptQuorumLoss, String program) {
         if (managers < 3 && !acceptQuorumLoss) {
-            throw new UserError("The swarm has " + managers
-                    + (managers == 1 ? " manager" : " managers")
-                    + ": while the engine of one is stopped for a backup there is no majority, and what runs on it"
-                    + " stops. To have it done all the same, type: " + program + " swarm backup -without-majority");
+            throw new UserError("The swarm has " + managers + (managers == 1 ? " manager" : " managers") + ". Stopping a manager's engine for the backup loses the quorum and stops the tasks on that node." + " To back up anyway, run `" + program + " swarm backup -without-majority`.");
         }
         if (managers < 3 && facts.autolocked()) {
-            throw new UserError("The swarm is autolocked and has " + managers
-                    + " managers: nobody could unlock one whose engine was stopped. Nothing was done.");
+            throw new UserError("The swarm is autolocked and has " + managers + (managers == 1 ? " manager" : " managers") + ", so a manager could not be unlocked after its engine was stopped. Nothing was changed.");
         }
     }
 
-    /** Downloads the archive that the manager made, writes it encrypted and reads it back. Returns the size of the archive in bytes. */
+    /**
+     * Downloads the archive that the manager created, writes it encrypted and verifies it by reading it back. Returns
+     * the size of the archive in bytes.
+     */
     public int download(ReadContext window, Path file, StateEncryption sealing) throws RemoteException, InterruptedException {
         byte[] archive = window.look(address.as("host"))
                 .download(RecoveryOperations.archive(root))
-                .orElseThrow(() -> new RemoteException(address.label() + ": the archive is gone already", true));
+                .orElseThrow(() -> new RemoteException(address.label() + ": the backup archive no longer exists", true));
         BackupFile backup = new BackupFile(with(archive), archive);
-        backup.check("The archive that " + address.label() + " made");
+        backup.check("The archive created on " + address.label());
         backup.write(file, sealing);
         BackupFile.read(file, sealing);
         return archive.length;

@@ -18,15 +18,15 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes one manager the only one: the swarm goes on from its raft log, with its services, networks, secrets and join tokens.
- * Nothing is done where it has a leader already. An autolocked manager is refused, as engines lose hold of such a swarm
- * (moby/moby#36852).
+ * Forces a new cluster with one manager as its only manager. The swarm continues from that manager's Raft log and keeps
+ * its services, networks, secrets and join tokens. Does nothing if the swarm already has a leader. An autolocked
+ * manager is rejected, because the engine would lose the swarm (moby/moby#36852).
  *
- * @param address of the swarm
- * @param host of the manager
- * @param id of the node it must be
- * @param spec of the swarm: what an engine would forget of it otherwise
- * @param node the addresses its spec asks for
+ * @param address the address of the swarm
+ * @param host the address of the manager's host
+ * @param id the node ID that the manager must have
+ * @param spec the swarm's spec, which the engine would otherwise reset
+ * @param node the network addresses from the node's spec
  */
 public record ForceNewCluster(Address address, Address host, String id, Entries spec, Entries node) implements Step {
 
@@ -45,10 +45,11 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         EngineApi engine = HostEngines.act(world, host);
-        // An engine that does not yet take itself for a manager must not be asked: it would answer nobody any more.
+        // Wait until the engine reports that it is a manager. If it gets the request earlier, it stops responding
+        // altogether.
         Membership before = world.poll(
                 LIMIT,
-                ObjectNames.shown(host) + ": its engine does not take itself for a manager",
+                ObjectNames.shown(host) + ": the engine does not report that it is a manager",
                 () -> Optional.of(unlocked(Membership.of(engine))).filter(Membership::manager));
         refuseStranger(before);
         if (before.leaderless()) {
@@ -64,8 +65,7 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
         Optional<String> recorded = Cluster.id(world).filter(id -> !id.equals(after.clusterId()));
         if (recorded.isPresent()) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " manages another swarm (" + after.clusterId() + ") than the recorded "
-                            + recorded.get(),
+                    ObjectNames.shown(host) + " manages a different swarm (" + after.clusterId() + ") than the one in the state (" + recorded.get() + ")",
                     false);
         }
         return ForcedCluster.outputs(after, host);
@@ -78,19 +78,19 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
         }
         if (output.exit() != 1) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": whether it is autolocked cannot be seen, so it is not made the only manager."
-                            + " Nothing was changed. It said: " + CommandError.by(output),
+                    ObjectNames.shown(host) + ": cannot determine whether the manager is autolocked, so it was not made the only manager." + " Nothing was changed. The check failed with: " + CommandError.by(output),
                     false);
         }
     }
 
-    /** Without a leader an engine tells no swarm, but which node of it it is. */
+    /**
+     * Fails unless the engine has the expected node ID. Without a leader, an engine reports its node ID but not its
+     * swarm ID.
+     */
     private void refuseStranger(Membership before) throws RemoteException {
         if (!before.nodeId().equals(id)) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + " is the node " + before.nodeId() + " of some swarm and not "
-                            + (id.isEmpty() ? "one that is recorded" : id)
-                            + ", which is to go on: it was left as it is",
+                    ObjectNames.shown(host) + " has the node ID " + before.nodeId() + ", but skep expected " + (id.isEmpty() ? "a node that is in the state" : id) + ". It may belong to a different swarm, so it was not changed",
                     false);
         }
     }
@@ -104,19 +104,19 @@ public record ForceNewCluster(Address address, Address host, String id, Entries 
 
     private RemoteException locked() {
         return new RemoteException(
-                ObjectNames.shown(host) + " is autolocked, and an autolocked manager cannot be made the only one: its engine"
-                        + " would let go of the swarm (moby/moby#36852). Nothing was changed. Bring another manager"
-                        + " back and unlock it: type docker swarm unlock there",
+                ObjectNames.shown(host) + " is autolocked and cannot be made the only manager, because its engine" + " would lose the swarm (moby/moby#36852). Nothing was changed. Bring another manager" + " back online and run `docker swarm unlock` on it",
                 false);
     }
 
-    /** Where the others came back meanwhile there is no disaster; where a run that was broken off went so far, there are none. */
+    /**
+     * Fails if a swarm that has a leader also has other managers, because they have come back and no recovery is
+     * needed. If an interrupted run already forced the new cluster, there are no other managers and this check passes.
+     */
     private void refuseOthers(EngineApi engine, Membership before) throws RemoteException, InterruptedException {
         for (ObjectNode entry : engine.list(ApiPath.to("/nodes"))) {
             if (entry.has("ManagerStatus") && !entry.path("ID").asString("").equals(before.nodeId())) {
                 throw new RemoteException(
-                        "The swarm has a leader and other managers than " + ObjectNames.shown(host)
-                                + " now: there is nothing to recover from. Nothing was changed",
+                        "The swarm now has a leader and managers other than " + ObjectNames.shown(host) + ", so there is nothing to recover. Nothing was changed",
                         false);
             }
         }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Unlocks autolocked managers with a key that the user kept, for when no manager is left that could supply it. */
+/**
+ * Unlocks autolocked managers with a key that the user provides. This is needed when no unlocked manager is left to
+ * supply the key.
+ */
 public final class ManagerUnlocker {
     /**
      * The outcome for all managers.
@@ -46,8 +49,7 @@ public final class ManagerUnlocker {
                     unlocked++;
                 }
             } catch (EngineError rejected) {
-                failures.add(manager.label() + ": the key in " + Autolock.VARIABLE + " does not open it ("
-                        + rejected.words() + ")");
+                failures.add(manager.label() + ": the manager rejected the unlock key in " + Autolock.VARIABLE + " (" + rejected.words() + ")");
             } catch (RemoteException unreachable) {
                 failures.add(String.valueOf(unreachable.getMessage()));
             }

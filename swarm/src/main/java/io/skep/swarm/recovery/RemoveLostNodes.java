@@ -15,19 +15,19 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Removes the entries of nodes that can be none of this swarm any more, so that no ghost stays: the other managers, which are
- * in no raft now, and in a swarm that was restored elsewhere the workers, too.
+ * Removes the nodes that can no longer rejoin a recovered swarm, so that no stale entries remain. These are the other
+ * managers, which are no longer Raft members, and also the workers if the swarm was restored on a different host.
  *
- * @param address of the swarm
- * @param host of its only manager
+ * @param address the address of the swarm
+ * @param host the host of its only manager
  * @param which {@link #MANAGERS} or {@link #ALL}
  */
 public record RemoveLostNodes(Address address, Address host, String which) implements Step {
 
-    /** Workers stay: they find the manager they know. */
+    /** Removes only managers. Workers reconnect to the manager they already know. */
     static final String MANAGERS = "managers";
 
-    /** Workers go, too: they do not know where the manager is. */
+    /** Also removes workers, because they do not know the manager's new address. */
     static final String ALL = "all";
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -39,7 +39,7 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
 
     @Override
     public String title() {
-        return which.equals(ALL) ? "Remove the entries of all other nodes" : "Remove the entries of the other managers";
+        return which.equals(ALL) ? "Remove all other nodes from the node list" : "Remove the other managers from the node list";
     }
 
     @Override
@@ -47,7 +47,7 @@ public record RemoveLostNodes(Address address, Address host, String which) imple
         EngineApi engine = HostEngines.act(world, host);
         world.poll(
                 LIMIT,
-                ObjectNames.shown(host) + ": the entries of lost nodes were not removed",
+                ObjectNames.shown(host) + ": the lost nodes were not removed from the node list",
                 () -> Optional.of(removed(world, engine)));
         return Entries.NONE;
     }

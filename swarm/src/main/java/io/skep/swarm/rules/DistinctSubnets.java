@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** No two networks have the same addresses: an engine would refuse the second one in the middle of an apply. */
+/**
+ * Rejects a plan in which the subnets of two networks overlap. The engine would otherwise reject the second network in
+ * the middle of an apply.
+ */
 public final class DistinctSubnets implements OrderRule {
 
     private record Used(Address network, Cidr subnet, boolean chosen) {}
@@ -50,12 +53,14 @@ public final class DistinctSubnets implements OrderRule {
     private static Diagnostic overlap(PlanContext planned, Used one, Used other) {
         return Diagnostic.error(
                         "Subnets overlap",
-                        planned.told(one.network()) + " and " + planned.told(other.network())
-                                + " have addresses in common: " + one.subnet() + " and " + other.subnet() + ".")
-                .withHint("Write another subnet in one of them, or none: then the swarm chooses a free one.");
+                        planned.told(one.network()) + " and " + planned.told(other.network()) + " have overlapping subnets: " + one.subnet() + " and " + other.subnet() + ".")
+                .withHint("Change the subnet of one of the networks, or omit it so that the swarm allocates a free one.");
     }
 
-    /** What is cut from a pool for another network may be what was written for this one; that depends on which comes first. */
+    /**
+     * Warns about explicit subnets inside the swarm's default address pool. The swarm may allocate the same subnet to
+     * another network that is created first.
+     */
     private static List<Diagnostic> inPools(PlanContext planned, List<Used> used) {
         List<Cidr> pools =
                 Values.textsOf(planned.spec(Cluster.ADDRESS).orElse(Entries.NONE), "default_addr_pool").stream()
@@ -66,12 +71,10 @@ public final class DistinctSubnets implements OrderRule {
             for (Cidr pool : pools) {
                 if (each.chosen() && pool.overlaps(each.subnet())) {
                     said.add(Diagnostic.error(
-                                    "Subnet in the swarm's pool",
-                                    planned.told(each.network()) + " has the subnet " + each.subnet()
-                                            + ", which lies in the swarm's default_addr_pool " + pool
-                                            + ": a network without a subnet may get it first.")
+                                    "Subnet overlaps the default address pool",
+                                    planned.told(each.network()) + " has the subnet " + each.subnet() + ", which overlaps the swarm's default_addr_pool " + pool + ". The swarm may allocate it to a network without a subnet first.")
                             .asWarning()
-                            .withHint("Write a subnet outside of the pool, or none."));
+                            .withHint("Use a subnet outside the pool, or omit the subnet."));
                 }
             }
         }

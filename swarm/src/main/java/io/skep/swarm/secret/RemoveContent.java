@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes all that bears an address, whichever contents it had. */
+/** Removes every version of a secret or config, that is, every object labeled with the resource's address. */
 public record RemoveContent(Address address) implements Step {
 
-    /** A service that was just moved to the new one may still be rolled back by its own failure action. */
+    /**
+     * Allows time for a service that was just updated to the new version, because its failure action may still roll it
+     * back.
+     */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     @Override
@@ -35,7 +38,7 @@ public record RemoveContent(Address address) implements Step {
         return removed(world, address, Optional.empty());
     }
 
-    /** Removes all that bears an address but what has the id that is kept. */
+    /** Removes every version of a secret or config except the one with the ID to keep. */
     static Entries removed(ApplyContext world, Address address, Optional<String> kept)
             throws RemoteException, InterruptedException {
         if (Managers.find(world) instanceof Managers.Found.Gone) {
@@ -43,7 +46,7 @@ public record RemoveContent(Address address) implements Step {
         }
         return world.poll(
                 LIMIT,
-                "The " + address.kind() + " " + ObjectNames.docker(address) + " is still used",
+                "The " + address.kind() + " " + ObjectNames.docker(address) + " is still in use",
                 () -> Managers.once(world, manager -> remove(manager, world, address, kept)));
     }
 

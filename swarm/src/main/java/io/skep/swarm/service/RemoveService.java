@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Removes a service of ours and waits until none of its tasks runs, so that what it used is free. */
+/** Removes a managed service and waits until all its tasks have stopped, so that the resources it used are released. */
 public record RemoveService(Address address) implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -10,7 +10,10 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** How full the swarm's networks are, counted from what their services and tasks were given; pure. */
+/**
+ * Computes how full each IPv4 subnet in the swarm is, from the addresses assigned to services and tasks. Performs no
+ * I/O.
+ */
 final class SubnetUsageCounter {
 
     private SubnetUsageCounter() {}
@@ -38,7 +41,7 @@ final class SubnetUsageCounter {
         return sights;
     }
 
-    /** Addresses of tasks and services, and one for each node that a task is on: the end of its load balancer. */
+    /** Counts the addresses of tasks and services, plus one load balancer endpoint for each node that runs a task. */
     private static long used(String network, List<ObjectNode> services, List<ObjectNode> tasks) {
         Set<String> addresses = new HashSet<>();
         Set<String> nodes = new HashSet<>();
@@ -61,7 +64,7 @@ final class SubnetUsageCounter {
         return (long) addresses.size() + nodes.size();
     }
 
-    /** Without the subnet's own address, its broadcast address and its gateway. */
+    /** Returns the size of a subnet without its network, broadcast and gateway addresses. */
     private static long capacity(Cidr subnet) {
         return Math.max(0, subnet.size().longValueExact() - 3);
     }

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes a cluster volume away from every node, and removes it once none has it any more. What is in it goes with it. */
+/**
+ * Drains a cluster volume and removes it once it is no longer published on any node. The volume's data is deleted with
+ * it.
+ */
 public record RemoveVolume(Address address) implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -53,14 +56,14 @@ public record RemoveVolume(Address address) implements Step {
         Availability.set(manager, name, "drain");
         ObjectNode drained = Volumes.named(manager, name).orElse(there.get());
         if (!drained.path("ClusterVolume").path("PublishStatus").isEmpty()) {
-            throw new RemoteException("it is still on " + nodes(drained), true);
+            throw new RemoteException("it is still published on " + nodes(drained), true);
         }
         try {
             manager.delete(Volumes.one(drained));
         } catch (EngineError error) {
             throw error.words().contains("in use") ? new RemoteException(ErrorText.of(error), true, error) : error;
         }
-        // Its plugin takes some time for it.
+        // The storage plugin removes the volume asynchronously, so poll again.
         return Optional.empty();
     }
 

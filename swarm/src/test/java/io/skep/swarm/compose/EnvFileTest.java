@@ -19,7 +19,7 @@ class EnvFileTest {
     }
 
     @Test
-    void lines_are_names_and_texts() throws Interpolation.Wrong {
+    void parses_names_and_values() throws Interpolation.Wrong {
         assertThat(read("""
                 # a comment
 
@@ -42,7 +42,7 @@ class EnvFileTest {
     }
 
     @Test
-    void quotes_keep_what_they_hold() throws Interpolation.Wrong {
+    void quotes_preserve_their_content() throws Interpolation.Wrong {
         assertThat(read("""
                 SINGLE='$PLAIN #1'
                 DOUBLE="a\\tb \\"c\\""
@@ -55,20 +55,20 @@ class EnvFileTest {
     }
 
     @Test
-    void texts_see_what_is_around_and_above() throws Interpolation.Wrong {
+    void values_can_refer_to_the_environment_and_to_earlier_lines() throws Interpolation.Wrong {
         assertThat(read("A=1\nB=${A}2\nC=${AROUND}\nAROUND\nNOWHERE\n"))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "1", "B", "12", "C", "around", "AROUND", "around"));
     }
 
     @Test
-    void raw_files_are_taken_as_they_are() throws Interpolation.Wrong {
+    void raw_files_are_read_literally() throws Interpolation.Wrong {
         assertThat(EnvFile.raw("A='x' # y\nB=$A\n#C=1\n", _ -> Optional.empty()).variables())
                 .containsExactlyInAnyOrderEntriesOf(Map.of("A", "'x' # y", "B", "$A"));
     }
 
     @Test
-    void a_wrong_line_is_told_by_its_number_and_not_by_its_text() {
-        assertThatThrownBy(() -> read("A=1\nhunter2 is it\n")).hasMessage("Line 2 is not NAME=text.");
+    void reports_an_invalid_line_by_number_without_its_content() {
+        assertThatThrownBy(() -> read("A=1\nhunter2 is it\n")).hasMessage("Line 2 does not have the form NAME=value.");
         assertThatThrownBy(() -> read("A=1\nB=\"open\n")).hasMessage("A quote on line 2 is not closed.");
     }
 }

@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A plan made by hand: what is wanted, seen and changed is put in by the test. */
+/** A {@link PlanContext} whose desired specs, observed states and changes are set by the test. */
 public final class FakePlanContext implements PlanContext {
 
     private final TreeMap<Address, Entries> wanted = new TreeMap<>();
@@ -18,25 +18,25 @@ public final class FakePlanContext implements PlanContext {
     private final TreeMap<Address, Change> changes = new TreeMap<>();
     private final TreeSet<Address> begun = new TreeSet<>();
 
-    /** A resource is wanted. */
+    /** Adds a resource to the desired state. */
     public FakePlanContext wants(Address address, Entries spec) {
         wanted.put(address, spec);
         return this;
     }
 
-    /** A resource was seen. */
+    /** Sets the observed state of a resource. */
     public FakePlanContext saw(Address address, Observed found) {
         seen.put(address, found);
         return this;
     }
 
-    /** A resource is changed. */
+    /** Adds a planned change. */
     public FakePlanContext changes(Change change) {
         changes.put(change.address(), change);
         return this;
     }
 
-    /** An earlier apply began to change it and was broken off. */
+    /** Marks a resource as one whose change was interrupted in an earlier apply. */
     public FakePlanContext began(Address address) {
         begun.add(address);
         return this;

@@ -25,8 +25,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A world held in memory, whose time passes only in pauses. Remembers outputs, what was seen, and every line that was
- * said. Runs steps one after the other, as an executor with one hand would.
+ * An in-memory {@link ApplyContext} whose clock advances only during pauses. It records outputs, observed states and
+ * progress lines, and runs steps sequentially.
  */
 public class FakeSwarmContext implements ApplyContext {
 
@@ -43,7 +43,7 @@ public class FakeSwarmContext implements ApplyContext {
         this.ownership = ownership;
     }
 
-    /** Adds a host with its address, and an engine on it. */
+    /** Adds a host with the given IP address and an engine. */
     public FakeSwarmContext with(String name, String address, Connection connection) {
         Address host = Address.of("host", name);
         hosts.put(host, connection);
@@ -54,7 +54,7 @@ public class FakeSwarmContext implements ApplyContext {
         return this;
     }
 
-    /** The host vanishes: a look at it finds nothing, and connecting to it fails. */
+    /** Simulates a deleted host: it is observed as absent, and connecting to it fails. */
     public void vanish(String name) {
         Address host = Address.of("host", name);
         hosts.remove(host);
@@ -62,19 +62,19 @@ public class FakeSwarmContext implements ApplyContext {
         seen.put(host.as("engine"), new Observed.Absent());
     }
 
-    /** The host stops answering. */
+    /** Makes a host unreachable. */
     public void silence(String name) {
         Address host = Address.of("host", name);
         hosts.remove(host);
         seen.put(host, new Observed.Unreachable(name + " does not answer"));
     }
 
-    /** Does something at every pause: the world goes on while somebody waits. */
+    /** Registers an action that runs at every pause, to simulate changes that happen while a step waits. */
     public void everyPause(Runnable happening) {
         everyPause.add(happening);
     }
 
-    /** Runs steps in their order and keeps what they learn. */
+    /** Runs the steps in order and stores their outputs. */
     public void run(List<Step> steps) throws RemoteException, InterruptedException {
         for (Step step : steps) {
             Entries learned = step.run(this);
@@ -82,7 +82,7 @@ public class FakeSwarmContext implements ApplyContext {
         }
     }
 
-    /** Looks at a resource as a planner would and keeps what was seen. */
+    /** Refreshes a resource as the planner would, and stores the observed state. */
     public Observed look(ResourceType type, Address address, Optional<Entries> recorded) throws InterruptedException {
         Observed found = type.look(this, new RefreshTarget(address, recorded, recorded, outputs(address)));
         seen.put(address, found);
@@ -92,7 +92,7 @@ public class FakeSwarmContext implements ApplyContext {
         return found;
     }
 
-    /** Takes up what is there and keeps what was learned of it. */
+    /** Imports an existing resource and stores its outputs. */
     public Observed adopt(ResourceType type, Address address, Entries wanted, String id) throws InterruptedException {
         Observed found = type.adopt(this, new RefreshTarget(address, Optional.of(wanted), Optional.empty(), Entries.NONE), id)
                 .orElseThrow();
@@ -102,28 +102,28 @@ public class FakeSwarmContext implements ApplyContext {
         return found;
     }
 
-    /** Something was learned of a resource. */
+    /** Merges values into the outputs of a resource. */
     public void learned(Address address, Entries more) {
         outputs.merge(address, more, Entries::overlaidWith);
     }
 
-    /** What is recorded of a resource is forgotten. */
+    /** Removes the outputs of a resource. */
     public void forget(Address address) {
         outputs.remove(address);
     }
 
-    /** What is recorded of a resource is recorded under another address from now on. */
+    /** Moves the outputs of a resource to another address. */
     public void rename(Address from, Address to) {
         outputs.put(to, outputs(from));
         outputs.remove(from);
     }
 
-    /** From now on this machine keeps a login for a server. */
+    /** Stores local credentials for a registry. */
     public void keeps(String server, RegistryCredentials login) {
         logins.put(server, login);
     }
 
-    /** Every line that was said. */
+    /** Returns all progress lines reported so far. */
     public List<String> lines() {
         return List.copyOf(lines);
     }

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.testcontainers.containers.Container;
 
-/** A container that is a host of its own, reached by commands run in it; the engine's socket by {@code dial-stdio}. */
+/**
+ * A {@link Connection} to a container that acts as a host. Commands are executed in the container, and the engine's
+ * socket is reached through {@code dial-stdio}.
+ */
 record DockerHost(HostContainer container, String name) implements Connection {
 
     static DockerHost start(String image, String name) {
@@ -26,13 +29,13 @@ record DockerHost(HostContainer container, String name) implements Connection {
         return container.address();
     }
 
-    /** Runs a shell line in the host. */
+    /** Runs a shell command on the host. */
     CommandResult sh(String line) throws IOException, InterruptedException {
         Container.ExecResult result = container.execInContainer("sh", "-c", line);
         return new CommandResult(result.getExitCode(), result.getStdout(), result.getStderr());
     }
 
-    /** Runs a shell line in the host, which must succeed. */
+    /** Runs a shell command on the host and returns its output. Fails if the command fails. */
     String must(String line) throws IOException, InterruptedException {
         CommandResult output = sh(line);
         if (!output.ok()) {
@@ -99,21 +102,21 @@ record DockerHost(HostContainer container, String name) implements Connection {
 
     @Override
     public Optional<byte[]> download(String path) {
-        throw new UnsupportedOperationException("the swarm reads no files");
+        throw new UnsupportedOperationException("the swarm module does not download files");
     }
 
     @Override
     public CommandResult runDetached(String id, Command command, Consumer<String> lines) {
-        throw new UnsupportedOperationException("the swarm runs nothing detached");
+        throw new UnsupportedOperationException("the swarm module does not run detached commands");
     }
 
     @Override
     public void upload(byte[] content, String path, String mode) {
-        throw new UnsupportedOperationException("the swarm writes no files");
+        throw new UnsupportedOperationException("the swarm module does not upload files");
     }
 
     @Override
     public void upload(Path file, String path) {
-        throw new UnsupportedOperationException("the swarm writes no files");
+        throw new UnsupportedOperationException("the swarm module does not upload files");
     }
 }

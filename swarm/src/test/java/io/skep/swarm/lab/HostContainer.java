@@ -15,12 +15,16 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container that is a host: systemd is its first process, an engine can run in it. It gets every capability this machine may give,
- * one by one, as asking for all of them by privileged mode fails where one is missing. Its image is a local one, never pulled.
+ * A container that acts as a host: it runs systemd as PID 1 and can run an engine. Every capability available on this
+ * machine is added individually, because privileged mode fails if any capability is missing. The image is local and is
+ * never pulled.
  */
 final class HostContainer extends GenericContainer<HostContainer> {
 
-    /** systemd wants the cpu and cpuacct hierarchies joined; where the machine has them apart they are mounted first. */
+    /**
+     * systemd expects the cpu and cpuacct cgroup hierarchies to be joined. If this machine has them separate, they are
+     * mounted first.
+     */
     private static final String INIT =
             "m() { mkdir -p /sys/fs/cgroup/$1; mount -t cgroup -o $1 cgroup /sys/fs/cgroup/$1"
                     + " 2>/dev/null || rmdir /sys/fs/cgroup/$1; }; [ -e /proc/cgroups ] && { m cpu; m cpuacct; };"
@@ -34,7 +38,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
         withCreateContainerCmdModifier(command -> shape(command, hostname));
     }
 
-    /** The image that {@code ./dev test} prepares. */
+    /** Returns the image that {@code ./dev test} prepares. */
     static String image() {
         String image = System.getProperty("skep.host.image", "");
         if (image.isEmpty()) {
@@ -53,7 +57,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
                         .iterator()
                         .next()
                         .getIpAddress(),
-                "the engine gave the container no address");
+                "the container has no IP address");
     }
 
     private static void shape(CreateContainerCmd command, String hostname) {
@@ -87,7 +91,7 @@ final class HostContainer extends GenericContainer<HostContainer> {
         }
     }
 
-    /** What the docker command makes of {@code --security-opt systempaths=unconfined}, which the library has no word for. */
+    /** The equivalent of {@code --security-opt systempaths=unconfined}, which docker-java does not support. */
     private static final class Unmasked extends HostConfig {
         private static final long serialVersionUID = 1L;
 

@@ -11,8 +11,8 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.utility.MountableFile;
 
 /**
- * Container hosts with an engine each and two small images in it. The image of the host comes from the system property
- * {@code skep.host.image}, which {@code ./dev test} prepares and sets.
+ * A set of container hosts, each with an engine and two small images. The host image comes from the system property
+ * {@code skep.host.image}, which {@code ./dev test} sets after preparing the image.
  */
 record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts) {
 
@@ -21,7 +21,7 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
 
     private static final String ARCHIVE = "/root/busybox.tar";
 
-    /** A file system of one program, made from a package: no registry is needed. */
+    /** Builds a root file system that contains only the packaged busybox, so that no registry is needed. */
     private static final String PACK =
             "cd $(mktemp -d) && mkdir -p bin etc tmp && cp /bin/busybox bin/ && for a in sh sleep ping httpd nc;"
                     + " do ln -s busybox bin/$a; done && tar -cf " + ARCHIVE + " .";
@@ -58,11 +58,11 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
                     .withForce(true)
                     .exec();
         } catch (NotFoundException neverMade) {
-            System.out.println("no image " + image + " was left");
+            System.out.println("image " + image + " does not exist, so there is nothing to remove");
         }
     }
 
-    /** Installs the engine once and keeps the result as an image, as these tests are not about installing. */
+    /** Installs the engine once and commits the result as an image, because these tests do not cover installation. */
     private void install() throws IOException, InterruptedException {
         DockerHost host = DockerHost.start(HostContainer.image(), prefix + "-install");
         try {
@@ -87,7 +87,6 @@ record LabHosts(String prefix, String image, SortedMap<String, DockerHost> hosts
             }
             Thread.sleep(200);
         }
-        throw new IOException("the engine on " + host.name() + " did not come up: "
-                + host.sh("journalctl -u docker --no-pager | tail -20").out());
+        throw new IOException("the engine on " + host.name() + " did not start: " + host.sh("journalctl -u docker --no-pager | tail -20").out());
     }
 }

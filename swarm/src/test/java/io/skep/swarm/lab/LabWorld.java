@@ -5,7 +5,7 @@ import io.skep.swarm.fake.FakeSwarmContext;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The fake world with real time, for real engines. */
+/** A {@link FakeSwarmContext} that uses the real clock, for tests against real engines. */
 final class LabWorld extends FakeSwarmContext {
 
     LabWorld() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** One swarm of three real engines lives through these stories in their order. */
+/** Runs ordered scenarios against one swarm of three real engines. */
 @Tag("slow")
 @Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -73,7 +73,7 @@ class SwarmLabTest {
 
     @Test
     @Order(1)
-    void a_swarm_is_formed_from_three_hosts() throws Exception {
+    void forms_a_swarm_from_three_hosts() throws Exception {
         assertThat(world.look(swarm, SWARM, Optional.empty())).isEqualTo(new Observed.Absent());
         assertThat(world.look(node, A, Optional.empty())).isEqualTo(new Observed.Absent());
         FakePlanContext planned = new FakePlanContext().wants(A, spec("manager")).wants(B, spec("worker"));
@@ -100,7 +100,7 @@ class SwarmLabTest {
 
     @Test
     @Order(2)
-    void a_label_set_by_hand_is_seen_and_put_back() throws Exception {
+    void detects_and_reverts_a_manually_changed_label() throws Exception {
         hosts.get("a").sh("docker node update --label-add size=huge --label-add theirs=1 skep-swarm-test-b");
 
         Observed.Present drifted = (Observed.Present) world.look(node, B, Optional.of(wanted(B)));
@@ -117,7 +117,7 @@ class SwarmLabTest {
 
     @Test
     @Order(3)
-    void a_network_is_created_once_and_seen_as_asked_for() throws Exception {
+    void creates_a_network_once_and_reads_back_its_spec() throws Exception {
         world.run(network.steps(new Change.Create(NET, networkSpec(), false), new FakePlanContext()));
         world.run(network.steps(new Change.Create(NET, networkSpec(), true), new FakePlanContext()));
 
@@ -131,7 +131,7 @@ class SwarmLabTest {
 
     @Test
     @Order(4)
-    void a_service_converges_and_looks_as_asked_for() throws Exception {
+    void a_service_converges_and_matches_its_spec() throws Exception {
         Entries spec = serviceSpec("busybox:1", 3);
         world.run(service.steps(new Change.Create(WEB, spec, false), new FakePlanContext()));
 
@@ -144,7 +144,7 @@ class SwarmLabTest {
 
     @Test
     @Order(5)
-    void a_vip_on_a_kernel_without_ip_vs_is_warned_of() throws Exception {
+    void warns_about_a_vip_on_a_kernel_without_ip_vs() throws Exception {
         boolean balances = hosts.get("a").sh("test -e /proc/net/ip_vs").ok();
         Entries spec = serviceSpec("busybox:1", 3).with("endpoint_mode", Values.text("vip"));
         update(spec);
@@ -162,7 +162,7 @@ class SwarmLabTest {
 
     @Test
     @Order(7)
-    void a_rolling_update_is_told_task_by_task() throws Exception {
+    void reports_a_rolling_update_task_by_task() throws Exception {
         update(serviceSpec("busybox:1", 3));
         int before = world.lines().size();
         update(serviceSpec("busybox:2", 3));
@@ -178,7 +178,7 @@ class SwarmLabTest {
 
     @Test
     @Order(8)
-    void a_bad_image_fails_with_the_tasks_own_words() {
+    void a_bad_image_fails_with_the_task_error() {
         Address bad = Address.of("service", "bad");
         Entries spec = serviceSpec("nothere:9", 2);
         assertThatThrownBy(() -> world.run(service.steps(new Change.Create(bad, spec, false), new FakePlanContext())))
@@ -190,7 +190,7 @@ class SwarmLabTest {
 
     @Test
     @Order(9)
-    void a_service_that_fits_no_node_says_so() {
+    void reports_a_service_with_no_suitable_node() {
         Address nowhere = Address.of("service", "nowhere");
         Entries spec = serviceSpec("busybox:1", 1).with("constraints", Values.texts(List.of("node.labels.size==tiny")));
         assertThatThrownBy(() -> world.run(service.steps(new Change.Create(nowhere, spec, false), new FakePlanContext())))
@@ -199,7 +199,7 @@ class SwarmLabTest {
 
     @Test
     @Order(10)
-    void a_global_service_runs_on_every_node_that_fits() throws Exception {
+    void a_global_service_runs_on_every_matching_node() throws Exception {
         Address everywhere = Address.of("service", "everywhere");
         Entries spec = serviceSpec("busybox:1", 1)
                 .with("mode", Values.text("global"))
@@ -213,7 +213,7 @@ class SwarmLabTest {
 
     @Test
     @Order(11)
-    void services_and_then_the_network_are_removed() throws Exception {
+    void removes_services_and_then_the_network() throws Exception {
         for (String name : List.of("web", "bad", "nowhere", "everywhere")) {
             world.run(service.steps(
                     new Change.Delete(Address.of("service", name), Entries.NONE, "gone"), new FakePlanContext()));
@@ -229,7 +229,7 @@ class SwarmLabTest {
 
     @Test
     @Order(12)
-    void two_workers_become_managers_and_workers_again() throws Exception {
+    void promotes_and_demotes_two_workers() throws Exception {
         FakePlanContext planned = new FakePlanContext().wants(A, spec("manager"));
         for (Address address : List.of(B, C)) {
             role(planned, address, "manager");
@@ -253,7 +253,7 @@ class SwarmLabTest {
 
     @Test
     @Order(14)
-    void a_node_whose_host_vanished_is_removed_by_its_id() throws Exception {
+    void removes_a_node_by_id_when_its_host_is_gone() throws Exception {
         hosts.get("c").remove();
         world.vanish("c");
         Observed.Present seen = (Observed.Present) world.look(node, C, Optional.of(wanted(C)));
@@ -268,7 +268,7 @@ class SwarmLabTest {
 
     @Test
     @Order(15)
-    void the_swarm_is_torn_down_and_the_last_manager_leaves_by_force() throws Exception {
+    void destroys_the_swarm_and_forces_the_last_manager_to_leave() throws Exception {
         for (Address address : List.of(B, A)) {
             world.run(node.steps(new Change.Delete(address, wanted(address), "destroy"), new FakePlanContext()));
         }
@@ -294,7 +294,7 @@ class SwarmLabTest {
         same(service, WEB, spec);
     }
 
-    /** Every attribute of the spec is seen as it was asked for, so that the next plan is empty. */
+    /** Asserts that every attribute of the spec is observed with its desired value, so that the next plan is empty. */
     private void same(ResourceType type, Address address, Entries spec) throws InterruptedException {
         Observed found = world.look(type, address, Optional.of(spec));
         assertThat(found).isInstanceOf(Observed.Present.class);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Networks of single engines that hold settings, and the networks of the swarm that take them from there. */
+/** Tests config-only networks and the swarm networks that refer to them with {@code config_from}. */
 class ConfigNetworkTest {
 
     private static final Address LAN = Address.of("config_network", "lan");
@@ -46,12 +46,12 @@ class ConfigNetworkTest {
     private final Fleet fleet = new Fleet("a", "b", "c");
 
     @BeforeEach
-    void a_swarm() throws Exception {
+    void form_swarm() throws Exception {
         fleet.formed("a=manager", "b=worker", "c=worker");
     }
 
     @Test
-    void it_is_made_with_our_marks_by_the_engine_of_each_host_once() throws Exception {
+    void is_created_once_on_each_host_with_ownership_labels() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
         run(new Change.Create(LAN, SPEC, true));
 
@@ -72,7 +72,7 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void engines_keep_auxiliary_addresses_which_swarms_forget() throws Exception {
+    void only_config_networks_support_auxiliary_addresses() throws Exception {
         Entries spec = SPEC.with("aux_addresses", Values.textEntries(Map.of("router", "192.168.7.2")));
         run(new Change.Create(LAN, spec, false));
 
@@ -82,7 +82,7 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void one_that_is_gone_or_different_on_a_host_is_made_anew_there() throws Exception {
+    void is_recreated_on_a_host_where_it_is_missing_or_different() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
         engine("b").delete(ApiPath.to("/networks", "local-lan"));
         assertThat(hostsSeen()).isEqualTo(Values.texts(List.of("a")));
@@ -98,7 +98,7 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void hosts_come_and_go_where_it_stands_and_what_goes_with_its_host_is_left() throws Exception {
+    void updates_hosts_in_place_and_skips_removal_from_a_destroyed_host() throws Exception {
         run(new Change.Create(LAN, SPEC, false));
         Entries moved = SPEC.with("hosts", Values.texts(List.of("b", "c")));
         Change update = new Change.Update(LAN, SPEC, moved, List.of());
@@ -122,21 +122,21 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void somebody_elses_of_the_same_name_is_left_alone() throws Exception {
+    void leaves_an_unmanaged_network_with_the_same_name_alone() throws Exception {
         engine("b")
                 .post(
                         ApiPath.to("/networks/create"),
                         EngineJson.object().put("Name", "lan").put("ConfigOnly", true));
 
-        assertThat(look()).isEqualTo(new Observed.Foreign("a network lan is on b: skep did not make it"));
+        assertThat(look()).isEqualTo(new Observed.Foreign("network lan exists on b, but it was not created by skep"));
         assertThatThrownBy(() -> run(new Change.Create(LAN, SPEC, false)))
-                .hasMessageContaining("b: a network lan is there already: skep did not make it");
+                .hasMessageContaining("b: network lan already exists, but it was not created by skep");
         fleet.world.run(List.of(new RemoveConfigNetwork(LAN, "host.b", "lan")));
         assertThat(there("b")).isPresent();
     }
 
     @Test
-    void a_network_that_takes_its_settings_bears_no_marks_and_is_ours_by_what_is_recorded() throws Exception {
+    void a_config_from_network_has_no_labels_and_is_identified_by_the_state() throws Exception {
         assertThat(EngineJson.write(NetworkDocument.create(NET, TAKER, Fleet.OURS)))
                 .isEqualTo("{\"Name\":\"front\",\"CheckDuplicate\":true,\"Driver\":\"macvlan\",\"Scope\":\"swarm\","
                         + "\"ConfigFrom\":{\"Network\":\"lan\"}}");
@@ -152,11 +152,11 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void one_that_was_begun_and_not_recorded_is_ours_and_one_that_was_never_begun_is_not() throws Exception {
+    void an_unlabeled_network_is_managed_only_if_its_creation_was_started() throws Exception {
         engine("a").post(ApiPath.to("/networks/create"), NetworkDocument.create(NET, TAKER, Fleet.OURS));
 
         assertThat(fleet.world.look(networks, NET, Optional.of(TAKER)))
-                .isEqualTo(new Observed.Foreign("a network front is there: skep did not make it"));
+                .isEqualTo(new Observed.Foreign("network front exists, but it was not created by skep"));
         fleet.world.learned(NET, Entries.NONE);
         assertThat(fleet.world.look(networks, NET, Optional.of(TAKER))).isInstanceOf(Observed.Present.class);
         fleet.world.run(networks.steps(new Change.Delete(NET, TAKER, "gone"), new FakePlanContext()));
@@ -164,7 +164,7 @@ class ConfigNetworkTest {
     }
 
     @Test
-    void where_no_hosts_are_named_it_is_on_every_node_and_networks_need_what_they_take_their_settings_from() {
+    void defaults_to_every_node_and_is_a_dependency_of_networks_that_refer_to_it() {
         TreeMap<Address, Resource> resources = new TreeMap<>();
         for (String address : List.of("node.a", "node.b", "engine.a", "engine.b", "host.a", "host.b")) {
             resources.put(Address.parse(address), resource(address, Entries.NONE.with("role", Values.text("worker"))));

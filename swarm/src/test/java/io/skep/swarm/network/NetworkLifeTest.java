@@ -40,7 +40,7 @@ class NetworkLifeTest {
     private final NetworkType type = new NetworkType();
 
     @Test
-    void the_document_of_a_new_network() {
+    void builds_the_create_request() {
         assertThat(EngineJson.write(NetworkDocument.create(NET, SPEC, Fleet.OURS))).isEqualTo("""
                         {"Name":"showcase","CheckDuplicate":true,"Driver":"overlay","Attachable":true,\
                         "IPAM":{"Driver":"default","Config":[{"Subnet":"10.7.0.0/24","Gateway":"10.7.0.1"}]},\
@@ -51,7 +51,7 @@ class NetworkLifeTest {
     }
 
     @Test
-    void a_network_is_made_once_and_seen_as_asked_for() throws Exception {
+    void creates_a_network_once_and_reads_back_its_spec() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create());
         fleet.world.run(create());
@@ -63,19 +63,19 @@ class NetworkLifeTest {
     }
 
     @Test
-    void a_network_that_the_swarm_gives_no_addresses_fails_and_is_not_left() throws Exception {
+    void fails_and_removes_a_network_that_gets_no_addresses() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a")).post(ApiPath.to("/networks/create"), EngineJson.parse("""
                 {"Name":"other","Driver":"overlay","IPAM":{"Config":[{"Subnet":"10.7.0.0/16"}]}}
                 """));
 
-        assertThatThrownBy(() -> fleet.world.run(create())).hasMessageContaining("gives network showcase no addresses");
+        assertThatThrownBy(() -> fleet.world.run(create())).hasMessageContaining("did not allocate addresses for network showcase");
 
         assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Absent.class);
     }
 
     @Test
-    void networks_that_bear_our_marks_are_listed_without_a_record() throws Exception {
+    void lists_networks_with_ownership_labels_without_a_state() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create());
         new EngineApi("a", fleet.engine("a"))
@@ -89,14 +89,14 @@ class NetworkLifeTest {
     }
 
     @Test
-    void every_attribute_makes_a_network_anew() {
+    void every_attribute_forces_replacement() {
         assertThat(NetworkSchema.SCHEMA.attributes()).allMatch(attribute -> attribute.replaces());
         assertThat(NetworkSchema.SCHEMA.blocks())
                 .allSatisfy(block -> assertThat(block.schema().attributes()).allMatch(each -> each.replaces()));
     }
 
     @Test
-    void a_network_made_by_hand_can_be_taken_up_and_then_removed() throws Exception {
+    void imports_and_then_removes_a_manually_created_network() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
@@ -112,7 +112,7 @@ class NetworkLifeTest {
     }
 
     @Test
-    void a_network_of_another_state_cannot_be_taken_up_and_one_that_is_not_there_neither() throws Exception {
+    void does_not_import_a_missing_network_or_one_from_another_state() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         assertThat(fleet.world.adopt(type, NET, SPEC, "showcase")).isInstanceOf(Observed.Absent.class);
         new EngineApi("a", fleet.engine("a"))
@@ -125,7 +125,7 @@ class NetworkLifeTest {
     }
 
     @Test
-    void a_network_moves_only_where_its_name_stays() {
+    void a_network_can_be_moved_only_if_its_name_is_unchanged() {
         assertThat(type.bound(Address.counted("network", "n", 0), Address.each("network", "n", "0"), SPEC))
                 .isEmpty();
         assertThat(type.bound(NET, Address.of("network", "other"), SPEC).orElseThrow())
@@ -133,20 +133,20 @@ class NetworkLifeTest {
     }
 
     @Test
-    void a_network_of_others_is_neither_taken_nor_removed() throws Exception {
+    void neither_adopts_nor_removes_an_unmanaged_network() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(ApiPath.to("/networks/create"), EngineJson.parse("{\"Name\":\"showcase\",\"Driver\":\"overlay\"}"));
 
         assertThat(fleet.world.look(type, NET, Optional.of(SPEC))).isInstanceOf(Observed.Foreign.class);
         assertThatThrownBy(() -> fleet.world.run(create()))
-                .hasMessageContaining("A network showcase is in the swarm already: skep did not make it");
+                .hasMessageContaining("Network showcase already exists in the swarm, but it was not created by skep");
         fleet.world.run(delete());
         assertThat(fleet.swarmOf("a").objects("networks")).hasSize(1);
     }
 
     @Test
-    void a_network_in_use_is_removed_when_its_tasks_are_gone() throws Exception {
+    void removes_a_network_in_use_after_its_tasks_are_gone() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create());
         String id = Values.textOf(fleet.world.outputs(NET), "network_id").orElseThrow();

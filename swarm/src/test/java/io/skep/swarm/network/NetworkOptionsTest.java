@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What a network may be asked to be, on the way to the engine and back. */
+/** Tests that network options survive the round trip to the engine. */
 class NetworkOptionsTest {
 
     private static final Address NET = Address.of("network", "mesh");
@@ -30,7 +30,7 @@ class NetworkOptionsTest {
     private final NetworkType type = new NetworkType();
 
     @Test
-    void several_pools_are_told_in_their_order_and_seen_again() throws Exception {
+    void sends_multiple_pools_in_order_and_reads_them_back() throws Exception {
         Entries spec = OVERLAY.with("ipv6", Values.bool(true))
                 .with(
                         "pool",
@@ -49,7 +49,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void one_pool_is_what_the_short_attributes_say() {
+    void normalizes_a_single_pool_to_top_level_attributes() {
         Entries block = OVERLAY.with("pool", new Items(List.of(pool("10.8.0.0/24"))));
         Entries settled = NetworkDocument.settled(block);
 
@@ -60,7 +60,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void the_mtu_is_an_attribute_however_it_is_written() throws Exception {
+    void normalizes_the_mtu_option_to_the_mtu_attribute() throws Exception {
         Entries option = OVERLAY.with("options", Values.textEntries(Map.of(NetworkValidator.MTU, "1400", "x", "y")));
         Entries settled = NetworkDocument.settled(option);
 
@@ -73,7 +73,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void another_driver_is_told_that_it_is_one_of_the_swarm() {
+    void requests_swarm_scope_for_drivers_other_than_overlay() {
         Entries spec = Entries.NONE.with("driver", Values.text("macvlan")).with("config_from", Values.text("eth1"));
         JsonNode document = NetworkDocument.create(NET, spec, Fleet.OURS);
 
@@ -85,7 +85,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void addresses_are_handed_out_by_the_driver_that_is_asked_for() throws Exception {
+    void uses_the_configured_ipam_driver() throws Exception {
         Entries spec = OVERLAY.with("ipam_driver", Values.text("dhcp"))
                 .with("ipam_options", Values.textEntries(Map.of("pool", "a")));
 
@@ -96,7 +96,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void the_routing_mesh_moves_from_the_engines_own_network_and_back() throws Exception {
+    void replaces_and_restores_the_default_ingress_network() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Entries spec = OVERLAY.with("ingress", Values.bool(true)).with("mtu", Values.number(1300));
         fleet.world.run(create(spec));
@@ -115,7 +115,7 @@ class NetworkOptionsTest {
     }
 
     @Test
-    void the_routing_mesh_stays_where_it_is_while_a_service_publishes_over_it() throws Exception {
+    void keeps_the_ingress_network_while_a_service_publishes_a_port() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One network takes another's place under the services that are on it. */
+/** Tests replacing a network while services are attached to it. */
 class NetworkReplacedTest {
 
     private static final Address NET = Address.of("network", "front");
@@ -28,7 +28,7 @@ class NetworkReplacedTest {
     private final NetworkType type = new NetworkType();
 
     @Test
-    void the_new_one_is_made_beside_the_old_one_under_a_name_of_its_own() throws Exception {
+    void creates_the_replacement_under_a_suffixed_name() throws Exception {
         Fleet fleet = replaced();
 
         assertThat(names(fleet)).hasSize(2).first().isEqualTo("front");
@@ -38,7 +38,7 @@ class NetworkReplacedTest {
     }
 
     @Test
-    void services_leave_the_old_one_once_they_are_on_the_new_one_and_then_it_goes() throws Exception {
+    void detaches_services_and_then_removes_the_deposed_network() throws Exception {
         Fleet fleet = replaced();
         String former = id(fleet, FORMER);
         service(fleet, List.of(former, id(fleet, NET)), true);
@@ -50,7 +50,7 @@ class NetworkReplacedTest {
     }
 
     @Test
-    void a_service_that_has_not_moved_yet_is_put_on_the_new_one_with_what_it_had() throws Exception {
+    void attaches_a_remaining_service_to_the_replacement_with_its_aliases() throws Exception {
         Fleet fleet = replaced();
         service(fleet, List.of(id(fleet, FORMER)), true);
 
@@ -67,7 +67,7 @@ class NetworkReplacedTest {
     }
 
     @Test
-    void the_service_of_somebody_else_is_not_touched_and_keeps_the_old_one() throws Exception {
+    void an_unmanaged_service_is_not_changed_and_blocks_the_removal() throws Exception {
         Fleet fleet = replaced();
         service(fleet, List.of(id(fleet, FORMER)), false);
 
@@ -77,7 +77,7 @@ class NetworkReplacedTest {
     }
 
     @Test
-    void a_service_that_went_back_to_the_old_one_stops_the_removal_with_its_name() throws Exception {
+    void a_rolled_back_service_fails_the_removal_and_is_named() throws Exception {
         Fleet fleet = replaced();
         service(fleet, List.of(id(fleet, NET)), true);
         fleet.swarmOf("a").byHand("services", "web", service -> state(service, "updating"));
@@ -86,26 +86,26 @@ class NetworkReplacedTest {
 
         assertThatThrownBy(() -> fleet.world.run(List.of(new LeaveDeposedNetwork(NET))))
                 .hasMessageContaining(
-                        "Service web did not leave the former network front, its update is rollback_completed");
+                        "Service web did not detach from the deposed network front. Its update state is rollback_completed");
     }
 
     @Test
-    void both_cannot_be_there_with_the_same_subnet_or_as_the_routing_mesh() {
+    void networks_cannot_coexist_with_overlapping_subnets_or_as_ingress() {
         Entries before = spec().with("subnet", Values.text("10.7.0.0/24"));
 
         assertThat(type.alone(NET, before, OPEN)).isEmpty();
         assertThat(type.alone(NET, before, OPEN.with("subnet", Values.text("10.7.1.0/24"))))
                 .isEmpty();
         assertThat(type.alone(NET, before, OPEN.with("subnet", Values.text("10.7.0.0/16"))))
-                .contains("both would have the subnet 10.7.0.0/16");
+                .contains("both networks would use the subnet 10.7.0.0/16");
         assertThat(type.alone(NET, before, OPEN.with("ingress", Values.bool(true))))
-                .contains("a swarm has one routing mesh");
+                .contains("a swarm can have only one ingress network");
     }
 
     @Test
-    void one_that_must_go_first_is_removed_and_one_that_is_left_behind_is_left_by_its_services() {
+    void detaches_services_only_from_a_deposed_network() {
         Entries before = spec().with("subnet", Values.text("10.7.0.0/24"));
-        Change.Delete delete = new Change.Delete(NET, before, "it is made anew");
+        Change.Delete delete = new Change.Delete(NET, before, "it is being replaced");
 
         FakePlanContext first = new FakePlanContext().changes(new Change.Replace(NET, before, OPEN, List.of()));
         assertThat(type.steps(delete, first)).containsExactly(new RemoveNetwork(NET));
@@ -116,7 +116,7 @@ class NetworkReplacedTest {
         assertThat(type.steps(delete, both)).containsExactly(new LeaveDeposedNetwork(NET), new RemoveDeposedNetwork(NET));
     }
 
-    /** The former one is recorded as such, and the new one is made. */
+    /** Returns a swarm with a deposed network and its replacement. */
     private Fleet replaced() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(create(spec()));
@@ -130,7 +130,7 @@ class NetworkReplacedTest {
     }
 
     private List<Step> removal(Entries before) {
-        return type.steps(new Change.Delete(NET, before, "another was made"), new FakePlanContext().wants(NET, OPEN));
+        return type.steps(new Change.Delete(NET, before, "it was replaced"), new FakePlanContext().wants(NET, OPEN));
     }
 
     private static void state(ObjectNode service, String state) {

@@ -26,18 +26,18 @@ class NetworkValidatorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             10.7.0.0/24 |           |               |
-            10.7.0/24   |           |               | has the subnet "10.7.0/24"; one looks like 10.7.0.0/24.
-            10.7.0.0/33 |           |               | has the subnet "10.7.0.0/33"; one looks like 10.7.0.0/24.
-            10.7.0.5/24 |           |               | has the subnet "10.7.0.5/24", which does not begin there. Write 10.7.0.0/24.
+            10.7.0/24   |           |               | has an invalid subnet "10.7.0/24". Use CIDR notation, such as 10.7.0.0/24.
+            10.7.0.0/33 |           |               | has an invalid subnet "10.7.0.0/33". Use CIDR notation, such as 10.7.0.0/24.
+            10.7.0.5/24 |           |               | has the subnet "10.7.0.5/24", which does not start at a network address. Use 10.7.0.0/24.
             10.7.0.0/24 | 10.7.0.1  |               |
-            10.7.0.0/24 | 10.8.0.1  |               | has the gateway 10.8.0.1, which is not in its subnet 10.7.0.0/24.
-            10.7.0.0/24 | 10.7.0.1/8|               | has the gateway "10.7.0.1/8"; it is one address, such as 10.7.0.1.
-                        | 10.8.0.1  |               | has a gateway but no subnet. Write the subnet it is in.
+            10.7.0.0/24 | 10.8.0.1  |               | sets gateway to 10.8.0.1, which is outside its subnet 10.7.0.0/24.
+            10.7.0.0/24 | 10.7.0.1/8|               | has an invalid gateway "10.7.0.1/8". Use a single address, such as 10.7.0.1.
+                        | 10.8.0.1  |               | sets gateway without a subnet. Add the subnet that contains it.
             10.7.0.0/24 |           | 10.7.0.128/25 |
-            10.7.0.0/24 |           | 10.7.1.0/25   | has the ip_range 10.7.1.0/25, which is not in its subnet 10.7.0.0/24.
-            fd00::/64   |           |               | has an IPv6 subnet but not ipv6 = true.
+            10.7.0.0/24 |           | 10.7.1.0/25   | sets ip_range to 10.7.1.0/25, which is outside its subnet 10.7.0.0/24.
+            fd00::/64   |           |               | has an IPv6 subnet but does not set ipv6 = true.
             """)
-    void addresses_are_some_and_fit_each_other(String subnet, String gateway, String range, String wrong) {
+    void addresses_must_be_valid_and_consistent(String subnet, String gateway, String range, String wrong) {
         TreeMap<String, String> texts = new TreeMap<>();
         put(texts, "subnet", subnet);
         put(texts, "gateway", gateway);
@@ -48,13 +48,13 @@ class NetworkValidatorTest {
     }
 
     @Test
-    void auxiliary_addresses_are_in_their_subnet() {
+    void auxiliary_addresses_must_be_in_their_subnet() {
         Entries body = Values.textEntries(Map.of("subnet", "10.7.0.0/24"));
 
         assertThat(problems(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.7.0.9")))))
                 .isEmpty();
         assertThat(problems(body.with("aux_addresses", Values.textEntries(Map.of("a", "10.8.0.9")))))
-                .containsExactly("network.n has the aux_addresses 10.8.0.9, which is not in its subnet 10.7.0.0/24.");
+                .containsExactly("network.n sets aux_addresses to 10.8.0.9, which is outside its subnet 10.7.0.0/24.");
     }
 
     private static void put(Map<String, String> texts, String key, String text) {
@@ -64,23 +64,23 @@ class NetworkValidatorTest {
     }
 
     @Test
-    void pools_do_not_overlap_and_ipv6_needs_one_of_its_own() {
+    void pools_must_not_overlap_and_ipv6_requires_an_ipv6_pool() {
         assertThat(problems(pools("10.7.0.0/16", "10.7.3.0/24")))
-                .containsExactly("network.n has pools that overlap: 10.7.0.0/16 and 10.7.3.0/24.");
+                .containsExactly("network.n has overlapping pools: 10.7.0.0/16 and 10.7.3.0/24.");
         assertThat(problems(pools("10.7.0.0/24", "fd00:7::/64").with("ipv6", Values.bool(true))))
                 .isEmpty();
         assertThat(problems(pools("10.7.0.0/24").with("ipv6", Values.bool(true))))
                 .singleElement()
                 .asString()
-                .contains("has ipv6 but no IPv6 subnet");
+                .contains("enables ipv6 but has no IPv6 subnet");
         assertThat(problems(pools("10.7.0.0/24").with("subnet", Values.text("10.9.0.0/24"))))
                 .singleElement()
                 .asString()
-                .contains("has both subnet and a block pool");
+                .contains("has both a subnet attribute and a pool block");
     }
 
     @Test
-    void what_is_wrong_in_a_pool_is_shown_where_it_is_written() {
+    void reports_a_pool_error_at_its_source_range() {
         SourceRange second = new SourceRange("main.hcl", new SourcePosition(9, 5, 90), new SourcePosition(9, 9, 94));
         EvaluatedBlock item = item(pools("10.7.0.0/24", "nothing"));
         item.written().put("pool[1].subnet", second);
@@ -93,29 +93,29 @@ class NetworkValidatorTest {
     }
 
     @Test
-    void packets_have_a_size_that_can_be() {
+    void rejects_an_mtu_that_is_out_of_range_or_set_twice() {
         assertThat(problems(Entries.NONE.with("mtu", Values.number(50))))
-                .containsExactly("network.n has an mtu of 50; it is from 68 to 65535.");
+                .containsExactly("network.n has an mtu of 50. It must be between 68 and 65535.");
         assertThat(problems(Entries.NONE
                         .with("mtu", Values.number(1400))
                         .with("options", Values.textEntries(Map.of(NetworkValidator.MTU, "1300")))))
                 .singleElement()
                 .asString()
-                .contains("Take the option out");
+                .contains("Remove the option");
     }
 
     @Test
-    void the_routing_mesh_is_an_overlay_of_its_own() {
+    void an_ingress_network_must_be_a_non_attachable_overlay() {
         Entries mesh = Entries.NONE.with("ingress", Values.bool(true));
         assertThat(problems(mesh.with("driver", Values.text("overlay")))).isEmpty();
         assertThat(problems(mesh.with("driver", Values.text("macvlan")).with("attachable", Values.bool(true))))
                 .containsExactly(
-                        "network.n carries the routing mesh, which only the driver overlay does.",
-                        "network.n carries the routing mesh and cannot be attachable.");
+                        "network.n is an ingress network, which requires the overlay driver.",
+                        "network.n is an ingress network and cannot be attachable.");
     }
 
     @Test
-    void a_network_that_takes_its_settings_from_each_node_has_none_of_its_own() {
+    void a_config_from_network_cannot_have_its_own_settings() {
         Entries taker = Entries.NONE
                 .with("config_from", Values.text("lan"))
                 .with("driver", Values.text("macvlan"))
@@ -127,9 +127,9 @@ class NetworkValidatorTest {
                         .with("labels", Values.textEntries(Map.of("a", "b")))
                         .with("driver", Values.text("overlay"))))
                 .containsExactly(
-                        "network.n has config_from, and with it no subnet. Write that in the network that config_from names.",
-                        "network.n has config_from, and with it no labels. Write that in the network that config_from names.",
-                        "network.n has config_from, which overlays cannot have. Write another driver, such as macvlan.");
+                        "network.n cannot set subnet together with config_from. Set it on the network that config_from refers to.",
+                        "network.n cannot set labels together with config_from. Set it on the network that config_from refers to.",
+                        "network.n sets config_from, which the overlay driver does not support. Use another driver, such as macvlan.");
     }
 
     private static Entries pools(String... subnets) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In which order engines of another version go through a swarm. */
+/** Tests the order in which the engines of a swarm are upgraded. */
 class DisruptionBatchesTest {
 
     private static final NodeType TYPE = new NodeType(_ -> List.of());
@@ -30,7 +30,7 @@ class DisruptionBatchesTest {
     private final FakePlanContext planned = new FakePlanContext();
 
     @Test
-    void workers_go_one_after_the_other_and_managers_after_them() {
+    void upgrades_workers_one_at_a_time_and_then_managers() {
         upgrades("a=manager", "b=manager", "c=manager", "d=worker", "e=worker");
 
         assertThat(ruled()).isEmpty();
@@ -42,7 +42,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void the_manager_that_the_swarm_began_on_is_the_last() {
+    void upgrades_the_manager_that_initialized_the_swarm_last() {
         upgrades("a=manager", "b=manager", "c=manager");
         planned.saw(
                 Cluster.ADDRESS, new Observed.Present(Entries.NONE, Entries.NONE.with("manager", Values.text("host.a"))));
@@ -53,7 +53,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void canaries_go_first_in_their_order_and_the_others_in_batches() {
+    void upgrades_canaries_first_in_order_and_the_rest_in_batches() {
         upgrades("a=manager", "b=worker", "c=worker", "d=worker", "e=worker", "f=worker");
         asks(Entries.NONE.with("canary", Values.texts(List.of("f", "c"))).with("batch", Values.number(2)));
 
@@ -82,7 +82,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void a_node_that_an_earlier_run_left_is_checked_before_any_other_is_drained() {
+    void checks_a_node_from_an_interrupted_run_before_draining_any_other() {
         Address left = Fleet.node("z");
         planned.wants(left, Fleet.spec("worker"));
         graph.with(List.of(new CheckUpgraded(left, "")));
@@ -94,7 +94,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void a_canary_may_be_an_address_and_must_be_where_two_hosts_bear_one_name() {
+    void an_ambiguous_canary_name_must_be_given_as_an_address() {
         Address web = Address.each("node", "web", "one");
         Address data = Address.each("node", "data", "one");
         upgrade(web, "worker");
@@ -113,7 +113,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void a_canary_by_its_address_goes_first() {
+    void upgrades_a_canary_given_by_address_first() {
         upgrades("a=manager", "b=worker", "c=worker");
         asks(Entries.NONE.with("canary", Values.texts(List.of("host.c"))));
 
@@ -122,7 +122,7 @@ class DisruptionBatchesTest {
     }
 
     @Test
-    void a_canary_that_nobody_knows_is_refused() {
+    void rejects_an_unknown_canary() {
         upgrades("a=manager");
         asks(Entries.NONE.with("canary", Values.texts(List.of("zeta"))));
 
@@ -139,7 +139,7 @@ class DisruptionBatchesTest {
         "26.1, 28.5, true, 0",
         "'', 29, true, 0"
     })
-    void encrypted_networks_that_are_cut_by_the_upgrade_are_told(
+    void warns_about_encrypted_networks_that_the_upgrade_disrupts(
             String before, String after, boolean encrypted, int warnings) {
         planned.wants(Address.of("network", "front"), Entries.NONE.with("encrypted", Values.bool(encrypted)))
                 .wants(Fleet.node("a"), Fleet.spec("worker"))
@@ -165,7 +165,7 @@ class DisruptionBatchesTest {
         "registry_mirrors, false",
         "preload, false"
     })
-    void a_node_is_drained_for_what_restarts_its_engine_and_for_nothing_else(String path, boolean drained) {
+    void drains_a_node_only_for_changes_that_restart_its_engine(String path, boolean drained) {
         Change engine =
                 update(Address.of("engine", "a"), new Difference(path, Values.text("1"), Values.text("2"), false));
 
@@ -181,7 +181,7 @@ class DisruptionBatchesTest {
                 .toList();
     }
 
-    /** The nodes in the order in which they are drained, one hand doing all. */
+    /** Returns the nodes in the order in which they are drained when steps run sequentially. */
     private List<String> turns() {
         return graph.oneByOne().stream()
                 .filter(id -> id.endsWith(":MakeWay"))
@@ -223,7 +223,7 @@ class DisruptionBatchesTest {
         return new Difference("version", Values.text("26.1.5"), Values.text("28.5"), false);
     }
 
-    /** A step of another room, of which rules know the address only. */
+    /** A stand-in for a step from another module. The rules use only its address. */
     private record Install(Address address) implements Step {
         @Override
         public Address target() {

@@ -26,12 +26,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The order of what an autolocked swarm, rotated tokens and changed addresses ask for. */
+/** Tests the step order for autolocked swarms, token rotation and changed manager addresses. */
 class LockedManagersTest {
 
     private static final Entries MANAGER = Fleet.spec("manager");
 
-    /** An engine is changed, which restarts it. */
+    /** A stand-in for an engine change that restarts the engine. */
     record Restart(Address address) implements Step {
         @Override
         public Address target() {
@@ -50,7 +50,7 @@ class LockedManagersTest {
     }
 
     @Test
-    void a_manager_whose_engine_restarted_is_unlocked_before_the_next_ones_engine_restarts() {
+    void unlocks_a_restarted_manager_before_the_next_engine_restarts() {
         FakePlanContext planned = new FakePlanContext();
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c")) {
@@ -66,7 +66,7 @@ class LockedManagersTest {
     }
 
     @Test
-    void a_locked_manager_does_not_count_until_it_is_unlocked_and_no_other_goes_before() {
+    void a_locked_manager_does_not_count_toward_quorum_and_unlocking_precedes_demotion() {
         Observed.Present locked = new Observed.Present(MANAGER.with("locked", Values.bool(true)), Entries.NONE);
         FakePlanContext planned = new FakePlanContext()
                 .saw(Fleet.node("a"), locked)
@@ -82,7 +82,7 @@ class LockedManagersTest {
     }
 
     @Test
-    void tokens_are_made_anew_after_every_join() {
+    void rotates_tokens_after_all_joins() {
         HandGraph graph = new HandGraph()
                 .with(List.of(new JoinNode(Fleet.node("b"), MANAGER)))
                 .with(List.of(new JoinNode(Fleet.node("c"), MANAGER), new RotateJoinTokens(Fleet.node("c"))));
@@ -92,7 +92,7 @@ class LockedManagersTest {
     }
 
     @Test
-    void managers_with_changed_addresses_are_replaced_one_after_the_other() {
+    void replaces_managers_with_changed_addresses_one_at_a_time() {
         NodeType type = new NodeType(_ -> List.of());
         HandGraph graph = new HandGraph();
         FakePlanContext planned = Fleet.staying();
@@ -110,7 +110,7 @@ class LockedManagersTest {
     }
 
     @Test
-    void only_managers_are_asked_not_to_be_locked_and_also_where_autolock_is_to_end() {
+    void only_managers_get_the_locked_attribute_even_when_autolock_is_false() {
         assertThat(locked(true, "manager")).isTrue();
         assertThat(locked(true, "worker")).isFalse();
         assertThat(locked(false, "manager")).isTrue();

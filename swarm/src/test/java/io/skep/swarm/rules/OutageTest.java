@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Engines that go for a while without a new version: for their settings, with their hosts, or while their nodes are left out of the plan. */
+/**
+ * Tests the step order for engine outages other than upgrades: configuration changes, host restarts, and plans that
+ * exclude the affected nodes.
+ */
 class OutageTest {
 
     private static final NodeType TYPE = new NodeType(_ -> List.of());
@@ -33,7 +36,7 @@ class OutageTest {
     private final FakePlanContext planned = new FakePlanContext();
 
     @Test
-    void engines_of_workers_whose_nodes_are_left_out_go_in_batches_all_the_same() {
+    void batches_worker_engines_even_if_their_nodes_are_not_in_the_plan() {
         planned.wants(Cluster.ADDRESS, Entries.NONE.with("upgrade", Entries.NONE.with("batch", Values.number(2))));
         for (String name : List.of("a", "b", "c")) {
             there(name, "worker");
@@ -49,7 +52,7 @@ class OutageTest {
     }
 
     @Test
-    void hosts_of_managers_start_again_one_after_the_other_each_drained_before() {
+    void drains_and_restarts_manager_hosts_one_at_a_time() {
         for (String name : List.of("a", "b", "c")) {
             there(name, "manager");
             Change host = new Change.Update(host(name), RUNS, Entries.NONE, List.of(MEMORY));
@@ -71,7 +74,7 @@ class OutageTest {
     }
 
     @Test
-    void hosts_of_several_managers_do_not_start_again_without_their_nodes() {
+    void refuses_to_restart_several_manager_hosts_without_their_nodes() {
         for (String name : List.of("a", "b", "c")) {
             there(name, "manager");
             planned.changes(new Change.Update(host(name), Entries.NONE, Entries.NONE, List.of(MEMORY)));
@@ -88,7 +91,7 @@ class OutageTest {
     }
 
     @Test
-    void a_host_that_was_down_is_missed_by_nobody() {
+    void hosts_that_were_already_down_are_not_serialized() {
         Difference down = new Difference("ready", Values.bool(false), Values.bool(true), false);
         for (String name : List.of("a", "b", "c")) {
             there(name, "manager");
@@ -104,7 +107,7 @@ class OutageTest {
     }
 
     @Test
-    void the_swarms_own_settings_change_after_the_nodes_that_return_and_before_those_that_come() {
+    void updates_swarm_settings_after_returning_nodes_and_before_joining_nodes() {
         there("a", "manager");
         Change engine = new Change.Update(engine("a"), Entries.NONE, Entries.NONE, List.of(LOGS));
         Change swarm = new Change.Update(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of());
@@ -142,7 +145,7 @@ class OutageTest {
         return Address.of("host", name);
     }
 
-    /** Steps of other rooms, of which rules know the address and the name only. */
+    /** A stand-in for steps from other modules. The rules use only their address and name. */
     private interface Elsewhere extends Step {
         @Override
         default Address target() {

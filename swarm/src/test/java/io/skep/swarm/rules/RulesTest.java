@@ -39,7 +39,7 @@ class RulesTest {
     private final NodeType node = new NodeType(_ -> List.of());
 
     @Test
-    void managers_join_one_after_the_other() {
+    void managers_join_one_at_a_time() {
         HandGraph graph = new HandGraph()
                 .with(join(A, "manager"))
                 .with(join(B, "manager"))
@@ -51,7 +51,7 @@ class RulesTest {
     }
 
     @Test
-    void managers_go_one_after_the_other_and_only_when_all_new_ones_are_there() {
+    void managers_leave_one_at_a_time_after_all_new_managers_have_joined() {
         HandGraph graph = new HandGraph()
                 .with(removal(A, "manager"))
                 .with(removal(B, "manager"))
@@ -72,7 +72,7 @@ class RulesTest {
     }
 
     @Test
-    void managers_that_do_not_answer_go_first() {
+    void unreachable_managers_are_removed_first() {
         Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         FakePlanContext planned = staying()
                 .saw(A, there)
@@ -93,7 +93,7 @@ class RulesTest {
     }
 
     @Test
-    void managers_made_anew_are_made_anew_one_by_one() {
+    void managers_are_replaced_one_at_a_time() {
         HandGraph graph = new HandGraph().with(replacement(A)).with(replacement(B));
         graph.ruledBy(staying(), SwarmTypes.rules().toArray(OrderRule[]::new));
         assertThat(graph.ordered("node.a:ApplyNodeSettings", "node.b:DemoteNode"))
@@ -102,7 +102,7 @@ class RulesTest {
 
     @ParameterizedTest
     @CsvSource({"1, ''", "2, An even number of managers", "3, ''", "4, An even number of managers"})
-    void an_even_number_of_managers_is_warned_of(int managers, String summary) {
+    void warns_about_an_even_number_of_managers(int managers, String summary) {
         FakePlanContext planned = new FakePlanContext();
         for (int index = 0; index < managers; index++) {
             planned.wants(Address.of("node", "m" + index), Fleet.spec("manager"));
@@ -114,7 +114,7 @@ class RulesTest {
     }
 
     @Test
-    void workers_or_services_without_a_manager_are_refused() {
+    void rejects_workers_or_services_without_a_manager() {
         for (FakePlanContext planned :
                 List.of(new FakePlanContext().wants(A, Fleet.spec("worker")), new FakePlanContext().wants(WEB, Entries.NONE))) {
             assertThat(new HandGraph().ruledBy(planned, new KeepQuorum()))
@@ -129,7 +129,7 @@ class RulesTest {
     }
 
     @Test
-    void services_and_networks_come_when_every_node_is_there() {
+    void services_and_networks_are_created_after_all_nodes_are_ready() {
         HandGraph graph = new HandGraph()
                 .with(new ServiceType().steps(new Change.Create(WEB, Entries.NONE, false), staying()))
                 .with(new NetworkType().steps(new Change.Create(NET, Entries.NONE, false), staying()))
@@ -145,7 +145,7 @@ class RulesTest {
     }
 
     @Test
-    void everything_ends_from_the_top() {
+    void destroy_removes_networks_and_services_then_workers_then_managers() {
         FakePlanContext ending = new FakePlanContext();
         HandGraph graph = new HandGraph()
                 .with(node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), ending))
@@ -168,7 +168,7 @@ class RulesTest {
     }
 
     @Test
-    void the_swarm_itself_ends_when_every_node_has_gone() {
+    void the_swarm_is_dissolved_after_all_nodes_are_removed() {
         FakePlanContext ending = new FakePlanContext();
         HandGraph graph = new HandGraph()
                 .with(List.of(new DissolveSwarm(Cluster.ADDRESS)))
@@ -182,7 +182,7 @@ class RulesTest {
     }
 
     @Test
-    void a_service_made_anew_and_a_node_made_anew_close_no_circle() {
+    void replacing_a_service_and_a_node_creates_no_cycle() {
         HandGraph graph = new HandGraph()
                 .with(new ServiceType()
                         .steps(new Change.Replace(WEB, Entries.NONE, Entries.NONE, List.of()), staying()))
@@ -195,7 +195,7 @@ class RulesTest {
     }
 
     @Test
-    void engines_of_managers_change_one_at_a_time_and_those_of_workers_together() {
+    void manager_engines_change_one_at_a_time_and_worker_engines_concurrently() {
         FakePlanContext planned = staying();
         HandGraph graph = new HandGraph();
         for (String name : List.of("a", "b", "c", "d")) {
@@ -214,7 +214,7 @@ class RulesTest {
 
     @ParameterizedTest
     @CsvSource({"abc, '', ''", "abc, c, ERROR", "a, '', WARNING"})
-    void an_engine_of_a_manager_is_changed_only_while_the_others_are_a_majority(
+    void a_manager_engine_changes_only_while_the_other_managers_have_quorum(
             String managers, String silent, String severity) {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
@@ -233,7 +233,7 @@ class RulesTest {
     }
 
     @Test
-    void managers_that_come_back_do_so_before_engines_that_could_not_be_changed_without_them() {
+    void managers_rejoin_before_engine_changes_that_need_them_for_quorum() {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         Observed.Present ghost = new Observed.Present(Fleet.spec("manager").with("joined", Values.bool(false)), Entries.NONE);
@@ -258,7 +258,7 @@ class RulesTest {
     }
 
     @Test
-    void one_that_becomes_a_manager_has_its_engine_changed_before_and_the_others_after() {
+    void a_new_manager_changes_its_engine_and_joins_before_other_engines_change() {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present manager = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         HandGraph graph = new HandGraph();
@@ -282,7 +282,7 @@ class RulesTest {
     }
 
     @Test
-    void one_that_is_a_manager_already_though_unrecorded_waits_with_its_engine_for_those_that_come() {
+    void an_existing_manager_missing_from_the_state_changes_its_engine_after_new_managers_join() {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present manager = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         HandGraph graph = new HandGraph();
@@ -307,7 +307,7 @@ class RulesTest {
     }
 
     @Test
-    void a_manager_that_goes_is_one_while_engines_are_changed() {
+    void a_departing_manager_is_demoted_after_engine_changes() {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         for (String name : List.of("a", "b", "c")) {
@@ -326,7 +326,7 @@ class RulesTest {
     }
 
     @Test
-    void where_two_managers_are_too_few_the_one_that_goes_does_so_before_the_engine_of_the_other_is_changed() {
+    void with_two_managers_the_departing_one_is_demoted_before_the_other_engine_changes() {
         FakePlanContext planned = new FakePlanContext();
         Observed.Present there = new Observed.Present(Fleet.spec("manager"), Entries.NONE);
         for (String name : List.of("a", "b")) {
@@ -347,7 +347,7 @@ class RulesTest {
     }
 
     @Test
-    void the_swarm_begins_when_its_first_manager_has_its_engine() {
+    void the_swarm_is_initialized_after_the_first_manager_engine_is_ready() {
         Address engine = Address.of("engine", "a");
         HandGraph graph = new HandGraph()
                 .with(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)))
@@ -357,7 +357,7 @@ class RulesTest {
     }
 
     @Test
-    void a_swarm_is_not_made_anew() {
+    void rejects_replacing_the_swarm() {
         Difference subnet = new Difference("subnet_size", Values.number(24), Values.number(26), true);
         FakePlanContext planned =
                 staying().changes(new Change.Replace(Cluster.ADDRESS, Entries.NONE, Entries.NONE, List.of(subnet)));
@@ -387,7 +387,7 @@ class RulesTest {
                 new Change.Replace(address, Fleet.spec("manager"), Fleet.spec("manager"), List.of()), staying());
     }
 
-    /** A step of another room, of which rules know the address only. */
+    /** A stand-in for a step from another module. The rules use only its address. */
     private record Configure(Address address) implements Step {
         @Override
         public Address target() {

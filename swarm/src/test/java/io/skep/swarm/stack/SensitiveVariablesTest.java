@@ -85,7 +85,7 @@ class SensitiveVariablesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[db/compose.yaml]", "[{path: db/compose.yaml, env_file: db/.env}]"})
-    void the_variables_of_an_included_file_are_covered(String include) {
+    void variables_of_an_included_file_stay_sensitive(String include) {
         Stacked stack = withDotEnv(Stacked.of("include: " + include), "B=${PASS}");
         stack.beside.with("db/.env", "C=${B}").with("db/compose.yaml", "services: {db: {image: 'db:${C}'}}");
 

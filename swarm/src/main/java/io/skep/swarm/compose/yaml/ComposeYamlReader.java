@@ -26,8 +26,8 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads one document of YAML as Compose files are written: the core schema of YAML 1.2 with anchors, the merge keys of YAML 1.1 and
- * Compose's tags {@code !reset} and {@code !override}. It is not the language of topologies: {@code ${}} is left as it is.
+ * Reads a single YAML document in the dialect of Compose files: the YAML 1.2 core schema with anchors, YAML 1.1 merge
+ * keys, and the Compose tags {@code !reset} and {@code !override}. Unlike in a topology, {@code ${}} is not evaluated.
  */
 public final class ComposeYamlReader extends YamlComposer<YamlNode> {
 
@@ -50,7 +50,10 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         this.problems = problems;
     }
 
-    /** The outermost mapping of a file; empty where the file is none, which is reported. */
+    /**
+     * Returns the top-level mapping of a file. Reports an error and returns empty if the file is not a valid YAML
+     * mapping.
+     */
     public static Optional<Mapping> read(SourceFile source, Diagnostics problems) {
         try {
             YamlNode root = new ComposeYamlReader(source, problems).root();
@@ -58,14 +61,14 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
                 return Optional.of(mapping);
             }
             problems.error(
-                    "Invalid Compose file", "A Compose file is a mapping with the key \"services\".", root.range());
+                    "Invalid Compose file", "A Compose file must be a mapping with the key \"services\".", root.range());
         } catch (MarkedYamlEngineException wrong) {
             SourceRange place = wrong.getProblemMark()
                     .map(mark -> range(source, new CodePoints(source.text()), mark, mark))
                     .orElseGet(() -> source.range(0, 0));
-            problems.error("Invalid YAML", "It cannot be understood here: " + wrong.getProblem() + ".", place);
+            problems.error("Invalid YAML", "Failed to parse the file: " + wrong.getProblem() + ".", place);
         } catch (YamlEngineException wrong) {
-            problems.error("Invalid YAML", "It cannot be understood: " + wrong.getMessage(), source.range(0, 0));
+            problems.error("Invalid YAML", "Failed to parse the file: " + wrong.getMessage(), source.range(0, 0));
         } catch (YamlRejectedException reported) {
             return Optional.empty();
         }
@@ -77,7 +80,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
         Optional<YamlNode> root = nextDocument().map(this::readNode);
         for (Optional<Event> next = nextDocument(); next.isPresent(); next = nextDocument()) {
             if (!YamlNode.nothing(readNode(next.get()))) {
-                throw reject("Several documents", "A Compose file holds one document of YAML.", range(next.get()));
+                throw reject("Multiple YAML documents", "A Compose file must contain only one YAML document.", range(next.get()));
             }
         }
         return root.filter(document -> !YamlNode.nothing(document))
@@ -90,7 +93,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
     @Override
     protected void checkAliasLimit(int aliasedValues, int allValues, SourceRange range) {
         if (allValues > MOST_ALIASED) {
-            throw reject("Too many aliases", "The aliases of this file stand for too many values.", range);
+            throw reject("Too many aliases", "The aliases in this file expand to too many values.", range);
         }
     }
 
@@ -142,12 +145,12 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
                 merged.addAll(bases(value));
             } else if (own.containsKey(key.getValue())) {
                 problems.error(
-                        "Duplicate key", "The key \"" + key.getValue() + "\" is there already.", keyNode.range());
+                        "Duplicate key", "The key \"" + key.getValue() + "\" is already defined.", keyNode.range());
             } else {
                 own.put(key.getValue(), new Entry(keyNode.range(), value));
             }
         });
-        // What is written here counts more than what is merged, and of that the first more than the next.
+        // Explicit keys override merged keys, and earlier merged mappings override later ones.
         merged.forEach(base -> base.entries().forEach(own::putIfAbsent));
         return new Mapping(own, range, merging);
     }
@@ -169,7 +172,7 @@ public final class ComposeYamlReader extends YamlComposer<YamlNode> {
             case "!override" -> Merging.OVERRIDE;
             default -> {
                 if (!tag.isEmpty() && !tag.equals("!") && !tag.startsWith("tag:yaml.org,2002:")) {
-                    problems.error("Unknown tag", "Compose knows the tags !reset and !override.", range(event));
+                    problems.error("Unknown tag", "Compose supports only the tags !reset and !override.", range(event));
                 }
                 yield Merging.USUAL;
             }

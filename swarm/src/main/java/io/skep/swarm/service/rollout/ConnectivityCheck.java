@@ -18,8 +18,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Whether the network carries what a converged service offers. Engines whose kernel lacks ip_vs say Running and carry
- * neither virtual addresses nor the routing mesh.
+ * Checks that a converged service is reachable over the network. If the kernel has no ip_vs module, the engine reports
+ * tasks as running even though neither virtual IPs nor the routing mesh work.
  */
 final class ConnectivityCheck {
 
@@ -28,7 +28,10 @@ final class ConnectivityCheck {
 
     private ConnectivityCheck() {}
 
-    /** Fails where a published port cannot be carried, and warns where something does not answer. */
+    /**
+     * Fails if the routing mesh cannot serve a published port, and warns if a port, name or virtual IP does not
+     * respond.
+     */
     static void check(ApplyContext world, Address service, Entries spec, RolloutSnapshot reading)
             throws RemoteException, InterruptedException {
         if (reading.running().isEmpty()) {
@@ -67,9 +70,7 @@ final class ConnectivityCheck {
         Address host = reached.host();
         if (!balances(world, host)) {
             throw new RemoteException(
-                    "Service " + name + " publishes port " + published(ports.getFirst())
-                            + " through the routing mesh, but the kernel of " + ObjectNames.shown(host)
-                            + " has no ip_vs: its tasks run and nothing reaches them. Write mode = \"host\" in the port block, or load ip_vs",
+                    "Service " + name + " publishes port " + published(ports.getFirst()) + " through the routing mesh, but the kernel of " + ObjectNames.shown(host) + " has no ip_vs. The tasks are running but unreachable." + " Set mode = \"host\" in the port block, or load the ip_vs module",
                     false);
         }
         for (Entries port : ports) {
@@ -83,13 +84,11 @@ final class ConnectivityCheck {
             try {
                 if (!balances(world, host)) {
                     world.say(
-                            "warning: service " + name + " has a virtual address on its network, but the kernel of "
-                                    + ObjectNames.shown(host)
-                                    + " has no ip_vs: its name resolves and nothing answers. Write endpoint_mode = \"dnsrr\", or load ip_vs");
+                            "warning: service " + name + " has a virtual IP on its network, but the kernel of " + ObjectNames.shown(host) + " has no ip_vs. The service name resolves, but connections fail." + " Set endpoint_mode = \"dnsrr\", or load the ip_vs module");
                     return;
                 }
             } catch (RemoteException silent) {
-                world.say("warning: could not look whether " + ObjectNames.shown(host) + " has ip_vs: " + ErrorText.of(silent));
+                world.say("warning: could not check whether " + ObjectNames.shown(host) + " has ip_vs: " + ErrorText.of(silent));
             }
         }
     }
@@ -108,25 +107,24 @@ final class ConnectivityCheck {
         try {
             while (!world.look(host).look(knock).ok()) {
                 if (!backoff.awaitNext()) {
-                    world.say("warning: service " + name + " converged, but port " + published(port)
-                            + " does not answer on "
-                            + ObjectNames.shown(host) + "; does the program listen on "
-                            + Values.longOf(port, "target").orElse(0L) + "?");
+                    world.say("warning: service " + name + " converged, but port " + published(port) + " does not respond on " + ObjectNames.shown(host) + ". Check that the application listens on port " + Values.longOf(port, "target").orElse(0L));
                     return;
                 }
             }
         } catch (RemoteException silent) {
-            world.say("warning: could not try port " + published(port) + " on " + ObjectNames.shown(host) + ": "
-                    + ErrorText.of(silent));
+            world.say("warning: could not check port " + published(port) + " on " + ObjectNames.shown(host) + ": " + ErrorText.of(silent));
         }
     }
 
-    /** Opens a TCP connection and closes it. */
+    /** Returns a command that opens a TCP connection and closes it. */
     static Command knock(String address, long port) {
         return Command.reading("timeout", "3", "bash", "-c", "exec 3<>/dev/tcp/" + address + "/" + port);
     }
 
-    /** Whether the kernel can balance connections, once the engine has had reason to load what it needs. */
+    /**
+     * Returns a command that succeeds if the kernel has ip_vs. The result is meaningful only after the engine has had a
+     * reason to load the module.
+     */
     static Command balancing() {
         return Command.reading("test", "-e", "/proc/net/ip_vs").or(Command.reading("test", "-d", "/sys/module/ip_vs"));
     }
@@ -141,7 +139,7 @@ final class ConnectivityCheck {
         return hosts;
     }
 
-    /** The host that is the node with this id, where it is one of ours. */
+    /** Returns the host of the node with the given ID, or empty if the node is not in the state. */
     static Optional<Address> hostOf(ApplyContext world, String nodeId) {
         return world.outputs("node").entrySet().stream()
                 .filter(node -> Values.textOf(node.getValue(), "node_id")

@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether a service's name means something on its overlay networks: asked from within the network namespace of one of its tasks, as the
- * program in it would ask. A service that runs is fine without; what does not work is said, with what to use instead.
+ * Checks that a service's name resolves on its overlay networks. The query is sent from the network namespace of one of
+ * its tasks, as the application would send it. A failure does not fail the rollout. It produces a warning that suggests
+ * a workaround.
  */
 final class DnsProbe {
 
@@ -22,7 +23,7 @@ final class DnsProbe {
 
     private DnsProbe() {}
 
-    /** Asks, for a while where need be, and tells what came of it. */
+    /** Queries the service name, retrying until the timeout, and reports the result. */
     static void check(ApplyContext world, String name, RolloutSnapshot reading) throws InterruptedException {
         for (TaskSnapshot task : reading.running()) {
             Optional<Address> host = ConnectivityCheck.hostOf(world, task.nodeId());
@@ -44,25 +45,21 @@ final class DnsProbe {
                     return "the name " + name + " resolves in its task on " + place;
                 }
                 if (!backoff.awaitNext()) {
-                    return "warning: service " + name + " runs, but its name does not resolve in its task on " + place
-                            + ": " + why(output, reply)
-                            + ". Until that is mended, publish a port with mode = \"host\" and use the host's address";
+                    return "warning: service " + name + " is running, but its name does not resolve in its task on " + place + ": " + why(output, reply) + ". As a workaround, publish a port with mode = \"host\" and use the host's address";
                 }
             }
         } catch (RemoteException silent) {
-            return "warning: could not try the name " + name + " on " + place + ": " + ErrorText.of(silent);
+            return "warning: could not check DNS resolution of " + name + " on " + place + ": " + ErrorText.of(silent);
         }
     }
 
     private static String why(CommandResult output, Optional<DnsQuery.Reply> reply) {
         if (reply.isPresent()) {
             return reply.get().code() == 2
-                    ? "the engine's name server failed"
-                    : "the engine does not know it on the task's networks; the hosts must reach each other on port 7946, TCP and UDP";
+                    ? "the engine's DNS server failed"
+                    : "the engine has no DNS record for it on the task's networks; the hosts must reach each other on port 7946, TCP and UDP";
         }
         String said = output.err().lines().findFirst().orElse("").strip();
-        return "the engine's name server at 127.0.0.11 does not answer there"
-                + (said.isEmpty() ? "" : " (" + said + ")")
-                + "; the kernel may lack NAT in network namespaces (iptable_nat)";
+        return "the engine's DNS server at 127.0.0.11 does not respond" + (said.isEmpty() ? "" : " (" + said + ")") + "; the kernel may not support NAT in network namespaces (iptable_nat)";
     }
 }
