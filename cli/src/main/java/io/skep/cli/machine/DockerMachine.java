@@ -16,16 +16,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The tool: finds the command in the words typed and runs it. */
+/**
+ * The {@code docker-machine} command line. Parses the global flags, finds the command and runs it, with Docker
+ * Machine's exit codes.
+ */
 public final class DockerMachine {
-    /** The version of Docker Machine whose commands, outputs and store these are. */
+    /** The Docker Machine version whose commands, output and store format skep is compatible with. */
     static final String COMPATIBLE = "0.16.2";
 
     private static final int SUCCESS = 0;
     private static final List<String> HELP = List.of("-h", "--help", "-help");
 
     public static final List<MachineFlag> GLOBALS = List.of(
-            MachineFlag.truth("debug", "Accepted, and not used").orLetter("D").orVariable("MACHINE_DEBUG"),
+            MachineFlag.truth("debug", "Accepted for compatibility and ignored").orLetter("D").orVariable("MACHINE_DEBUG"),
             MachineFlag.text("storage-path", "", "Configures storage path")
                     .orLetter("s")
                     .orVariable("MACHINE_STORAGE_PATH"),
@@ -34,9 +37,9 @@ public final class DockerMachine {
             MachineFlag.text("tls-client-cert", "", "Client cert to use for TLS").orVariable("MACHINE_TLS_CLIENT_CERT"),
             MachineFlag.text("tls-client-key", "", "Private key used in client TLS auth")
                     .orVariable("MACHINE_TLS_CLIENT_KEY"),
-            MachineFlag.text("github-api-token", "", "Accepted, and not used").orVariable("MACHINE_GITHUB_API_TOKEN"),
-            MachineFlag.truth("native-ssh", "Accepted: connections are skep's own").orVariable("MACHINE_NATIVE_SSH"),
-            MachineFlag.text("bugsnag-api-token", "", "Accepted, and not used: nothing is reported to anybody")
+            MachineFlag.text("github-api-token", "", "Accepted for compatibility and ignored").orVariable("MACHINE_GITHUB_API_TOKEN"),
+            MachineFlag.truth("native-ssh", "Accepted for compatibility and ignored; skep manages its own SSH connections").orVariable("MACHINE_NATIVE_SSH"),
+            MachineFlag.text("bugsnag-api-token", "", "Accepted for compatibility and ignored; skep sends no crash reports")
                     .orVariable("MACHINE_BUGSNAG_API_TOKEN"),
             MachineFlag.truth("help", "Show help").orLetter("h"),
             MachineFlag.truth("version", "Print the version").orLetter("v"));
@@ -46,18 +49,18 @@ public final class DockerMachine {
     private final Optional<Path> topology;
 
     /**
-     * The tool as Docker Machine's users know it: nothing but the machines of its store.
+     * Creates a command line that, like Docker Machine, knows only the machines in the store.
      *
-     * @param program how it was typed
+     * @param program the name the program was invoked by
      */
     public DockerMachine(String program, CommandContext around) {
         this(program, around, Optional.empty());
     }
 
     /**
-     * The tool within skep, which knows the hosts of a topology too.
+     * Creates the command line of {@code skep machine}, which also knows the hosts of a topology.
      *
-     * @param topology its folder
+     * @param topology the topology's directory
      */
     public DockerMachine(String program, CommandContext around, Optional<Path> topology) {
         this.program = program;
@@ -65,7 +68,7 @@ public final class DockerMachine {
         this.topology = topology;
     }
 
-    /** Runs the words typed and gives what the shell gets. */
+    /** Runs the command that the arguments name and returns the exit code. */
     public int run(List<String> words) throws InterruptedException {
         ParsedArguments globals;
         try {
@@ -138,7 +141,10 @@ public final class DockerMachine {
         }
     }
 
-    /** Docker Machine ends with 0 after a wrong option, of every command but {@code create}. */
+    /**
+     * Prints the help and the usage error, and returns the exit code. Like Docker Machine, every command except {@code
+     * create} exits with 0 after an invalid flag.
+     */
     private int misunderstood(MachineUsageException wrong, Optional<MachineCommand> command, List<MachineFlag> flags) {
         around.out().println("Incorrect Usage.");
         around.out().println();
@@ -148,7 +154,7 @@ public final class DockerMachine {
         return command.filter(MachineCreateCommand.class::isInstance).isPresent() ? MachineError.FAILED : SUCCESS;
     }
 
-    /** What {@code version} says. */
+    /** Returns the line that {@code version} prints. */
     public static String version() {
         return "docker-machine version " + COMPATIBLE + ", build skep-" + SkepVersion.NUMBER;
     }

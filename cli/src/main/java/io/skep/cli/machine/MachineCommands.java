@@ -20,7 +20,7 @@ import io.skep.cli.machine.command.MachineVersionCommand;
 import java.util.List;
 import java.util.Optional;
 
-/** The list of commands, in the order of the help. */
+/** All commands, in the order in which the help lists them. */
 final class MachineCommands {
     static final List<MachineCommand> ALL = List.of(
             new MachineActiveCommand(),

@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 
-/** What {@code --help} shows. */
+/** Prints the {@code --help} output in Docker Machine's layout. */
 public final class MachineHelp {
     private static final String GAP = "   ";
 
@@ -19,7 +19,7 @@ public final class MachineHelp {
         this.program = program;
     }
 
-    /** Of the tool. */
+    /** Prints the top-level help: the global flags and the list of commands. */
     void of(List<MachineFlag> globals, List<MachineCommand> commands) {
         out.println("Usage: " + program + " [OPTIONS] COMMAND [arg...]");
         out.println();
@@ -45,7 +45,7 @@ public final class MachineHelp {
         out.flush();
     }
 
-    /** Of one command. */
+    /** Prints the help for one command. */
     public void of(MachineCommand command, List<MachineFlag> flags) {
         out.println("Usage: " + program + " " + command.name() + (flags.isEmpty() ? "" : " [OPTIONS]") + " [arg...]");
         out.println();

@@ -1,6 +1,7 @@
 /**
- * {@code skep machine}, and skep under the name {@code docker-machine}: Docker Machine's commands with its flags, outputs and exit codes, on its
- * store. What each command does to a host is done by a topology of that one host, through plan and apply like everything else.
+ * The entry point of {@code skep machine}, and of skep when it is invoked as {@code docker-machine}. It provides Docker
+ * Machine's commands, flags, output and exit codes, and uses Docker Machine's store. A command provisions a host by
+ * planning and applying a topology that contains only that host.
  */
 @NullMarked
 package io.skep.cli.machine;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code create} makes of options of former times, and of a store that others begin at the same moment. */
+/** Tests how {@code create} handles obsolete flag values and concurrent runs in an empty store. */
 class CreateTest {
     @TempDir
     private Path store;
@@ -23,31 +23,31 @@ class CreateTest {
     private Desk desk;
 
     @BeforeEach
-    void an_empty_store() {
+    void create_empty_store() {
         desk = new Desk(store);
     }
 
     @Test
-    void a_storage_driver_that_engines_have_no_more_becomes_its_successor() {
+    void replaces_the_removed_overlay_storage_driver_with_overlay2() {
         assertThat(create("web", "--engine-storage-driver", "overlay").err())
-                .contains("WARNING: engines since 24.0 have no storage driver overlay: this machine gets overlay2.");
+                .contains("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
         assertThat(desk.must("inspect", "-f", "{{.HostOptions.EngineOptions.StorageDriver}}", "web"))
                 .isEqualTo("overlay2\n");
         assertThat(create("other", "--engine-storage-driver", "btrfs").err()).isEmpty();
     }
 
     @Test
-    void the_usual_installer_is_said_not_to_be_run_where_it_was_named() {
+    void warns_only_if_the_default_install_url_is_set_explicitly() {
         assertThat(create("plain").err()).isEmpty();
         assertThat(create("typed", "--engine-install-url=https://get.docker.com")
                         .err())
-                .contains("WARNING: the usual --engine-install-url is not run");
+                .contains("WARNING: skep does not run the default --engine-install-url script");
         desk.with("MACHINE_DOCKER_INSTALL_URL", "https://example.org/install.sh");
         assertThat(create("told").err()).isEmpty();
     }
 
     @Test
-    void ten_at_once_in_an_empty_store_get_one_authority_whose_key_fits() throws Exception {
+    void concurrent_creates_in_an_empty_store_share_one_working_ca() throws Exception {
         List<Callable<Done>> ten = IntStream.range(0, 10)
                 .<Callable<Done>>mapToObj(number -> () -> create("m" + number))
                 .toList();

@@ -18,18 +18,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Somebody who types {@code docker-machine}, with a store and an environment of their own. */
+/** Runs {@code docker-machine} commands in process, with a store and an environment that belong to the test. */
 public final class Desk {
     private final Map<String, String> environment = new TreeMap<>();
     private Supplier<Components> rooms = Components::real;
     private Pace pace = Pace.real();
     private Optional<Path> topology = Optional.empty();
 
-    /**
-     * What came of it.
-     *
-     * @param code that the shell got
-     */
+    /** The exit code and output of a command. */
     record Done(int code, String out, String err) {}
 
     public Desk(Path store) {
@@ -43,14 +39,14 @@ public final class Desk {
         return this;
     }
 
-    /** From now on all hosts are in a simulated world, with its time. */
+    /** Runs subsequent commands against simulated hosts, with the given clock. */
     Desk in(SimulatedWorld world, Pace time) {
         rooms = () -> Components.real().simulating(world);
         pace = time;
         return this;
     }
 
-    /** From now on {@code skep machine} is typed, in the folder of a topology. */
+    /** Runs subsequent commands as {@code skep machine} in a topology's directory. */
     Desk beside(Path folder) {
         topology = Optional.of(folder);
         return this;
@@ -60,14 +56,14 @@ public final class Desk {
         return answering("", words);
     }
 
-    /** Types what must succeed, and gives what it says. */
+    /** Runs a command, asserts that it succeeds and returns its standard output. */
     String must(String... words) {
         Done done = type(words);
         assertThat(done.code()).as(done.out() + done.err()).isZero();
         return done.out();
     }
 
-    /** What a command finds, with nobody to read what it says. */
+    /** Returns a command context whose output is discarded. */
     public CommandContext around() {
         return around("", new StringWriter(), new StringWriter());
     }
@@ -83,7 +79,7 @@ public final class Desk {
                 rooms);
     }
 
-    /** The same, and answers what is asked. */
+    /** Runs a command with the given text as its standard input. */
     Done answering(String answer, String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();

@@ -17,13 +17,13 @@ import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** Takes the place of an engine on a TCP port: a server that wants the certificate of a store's client, and tells a version. */
+/** A mock engine on a TCP port. It requires the store's client certificate and reports a version. */
 record EngineOverTls(HttpsServer server) implements AutoCloseable {
 
     /**
-     * Starts one.
+     * Starts the server.
      *
-     * @param store that has its certificates already
+     * @param store a store that already has its certificates
      */
     static EngineOverTls of(Path store) throws IOException, GeneralSecurityException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

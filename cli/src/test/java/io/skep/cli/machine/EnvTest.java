@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Commands that ask an engine over TLS; its place is taken by a server that wants the client's certificate. */
+/** Tests the commands that connect to an engine over TLS, using a mock engine that requires a client certificate. */
 class EnvTest {
     @TempDir
     private Path store;
@@ -21,7 +21,7 @@ class EnvTest {
     private String url = "";
 
     @BeforeEach
-    void an_engine_that_lets_in_who_has_a_certificate() throws Exception {
+    void start_engine() throws Exception {
         desk = new Desk(store);
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "first");
         engine = EngineOverTls.of(store);
@@ -30,7 +30,7 @@ class EnvTest {
     }
 
     @AfterEach
-    void it_ends() {
+    void stop_engine() {
         engine.close();
     }
 
@@ -46,7 +46,7 @@ class EnvTest {
                 "emacs ~ (setenv \"DOCKER_HOST\" \"URL\") ~ ;; (with-temp-buffer (shell-command \"docker-machine env"
                         + " --shell emacs web\" (current-buffer)) (eval-buffer))",
             })
-    void each_shell_is_told_in_its_own_words(String shell, String line, String hint) {
+    void prints_the_syntax_of_each_shell(String shell, String line, String hint) {
         Done done = desk.type("env", "--shell", shell.strip(), "web");
         assertThat(done.code()).as(done.err()).isZero();
         assertThat(done.out().lines().toList())
@@ -57,7 +57,7 @@ class EnvTest {
     }
 
     @Test
-    void a_shell_gets_four_variables_and_forgets_them_again() {
+    void sets_and_unsets_four_variables() {
         assertThat(desk.type("env", "web").out().lines())
                 .startsWith(
                         "export DOCKER_TLS_VERIFY=\"1\"",
@@ -77,7 +77,7 @@ class EnvTest {
     }
 
     @Test
-    void the_machine_is_added_to_what_is_reached_without_a_proxy() {
+    void adds_the_machine_to_no_proxy() {
         String address = url.substring("tcp://".length());
         assertThat(desk.type("env", "--no-proxy", "web").out()).contains("export NO_PROXY=\"" + address + "\"");
         desk.with("no_proxy", "localhost");
@@ -86,7 +86,7 @@ class EnvTest {
     }
 
     @Test
-    void the_engine_is_asked_with_the_clients_certificate() {
+    void connects_to_the_engine_with_the_client_certificate() {
         assertThat(desk.type("version", "web").out()).isEqualTo("28.5.2\n");
         assertThat(desk.type("config", "web").out())
                 .isEqualTo("""
@@ -103,7 +103,7 @@ class EnvTest {
     }
 
     @Test
-    void a_machine_keeps_the_certificates_that_were_told_when_it_was_made() {
+    void uses_the_certificates_that_the_machine_was_created_with() {
         Desk other = new Desk(store.resolve("other"));
         String certificates = store.resolve("certs") + "/";
         other.type(
@@ -121,7 +121,7 @@ class EnvTest {
     }
 
     @Test
-    void a_swarm_that_does_not_run_is_no_fault_of_the_certificates() {
+    void does_not_blame_the_certificates_if_swarm_is_not_running() {
         String discovery = "--swarm-discovery=token://x";
         String address = "--swarm-host=tcp://0.0.0.0:1";
         desk.type("create", "-d", "none", "--url", url, "--swarm-master", discovery, address, "pool");
@@ -131,7 +131,7 @@ class EnvTest {
     }
 
     @Test
-    void a_server_of_another_authority_is_refused() {
+    void rejects_a_server_certificate_from_another_ca() {
         Desk other = new Desk(store.resolve("other"));
         other.type("create", "-d", "none", "--url", url, "web");
         Done done = other.type("env", "web");

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines of a plugin, which is a process of its own, called as Docker Machine calls those in Go. What is done on a host is done in a simulated world. */
+/**
+ * Tests machines of a plugin that runs as a separate process and speaks the protocol of Docker Machine's Go plugins.
+ * The hosts are simulated.
+ */
 class PluginTest {
     @TempDir
     private Path folder;
@@ -27,7 +30,7 @@ class PluginTest {
     private EngineOverTls engine;
 
     @BeforeEach
-    void a_plugin_and_an_engine() throws Exception {
+    void start_cloud() throws Exception {
         cloud = ShellCloud.in(folder);
         desk = cloud.desk();
         world = cloud.world();
@@ -35,12 +38,12 @@ class PluginTest {
     }
 
     @AfterEach
-    void it_ends() {
+    void stop_cloud() {
         cloud.close();
     }
 
     @Test
-    void a_machine_is_made_stopped_started_and_removed_by_its_plugin() throws IOException {
+    void creates_stops_starts_and_removes_a_machine_through_its_plugin() throws IOException {
         assertThat(create("--engine-label", "size=small")).contains("(web) Making m-", "Docker is up and running!");
         assertThat(world.file("web", "/etc/docker/daemon.json"))
                 .get()
@@ -68,7 +71,7 @@ class PluginTest {
     }
 
     @Test
-    void its_options_are_typed_like_all_others_and_told_with_their_types() throws IOException {
+    void parses_plugin_flags_and_sends_typed_values() throws IOException {
         assertThat(must("create", "-d", "shell", "-h"))
                 .containsPattern("--shell-size \"512\" +a number \\[\\$SHELL_SIZE, \\$OLD_SIZE]")
                 .contains("--shell-tag [--shell-tag option --shell-tag option]", "--engine-label");
@@ -88,7 +91,7 @@ class PluginTest {
     }
 
     @Test
-    void what_a_plugin_refuses_is_not_made() throws IOException {
+    void leaves_no_host_if_the_plugin_rejects_the_creation() throws IOException {
         Done refused = desk.type("create", "-d", "shell", "web");
         assertThat(refused.code()).isEqualTo(MachineError.NOT_CREATED);
         assertThat(refused.err()).contains("Error with pre-create check:", "shell-url is missing");
@@ -106,7 +109,7 @@ class PluginTest {
     }
 
     @Test
-    void a_machine_whose_making_was_broken_off_is_removed_and_made_anew() throws IOException {
+    void replaces_a_machine_whose_creation_was_interrupted() throws IOException {
         Files.createFile(folder.resolve("dies"));
         assertThat(desk.type("create", "-d", "shell", "--shell-url", engine.url(), "web")
                         .err())
@@ -117,19 +120,19 @@ class PluginTest {
 
         Done done = desk.type("provision", "web");
         assertThat(done.code()).as(done.err()).isZero();
-        assertThat(done.err()).contains("WARNING: \"web\" was being made when its plugin ended.");
+        assertThat(done.err()).contains("WARNING: the plugin exited while it was creating \"web\".");
         assertThat(machines()).hasSize(1).doesNotContainAnyElementsOf(half);
         assertThat(record()).doesNotContain("\"Making\"", half.getFirst());
-        assertThat(hostKeys()).as("of the new machine alone").isEqualTo("127.0.0.1 ssh-ed25519 AAAA\n");
+        assertThat(hostKeys()).as("only the new machine's host key").isEqualTo("127.0.0.1 ssh-ed25519 AAAA\n");
         must("rm", "-y", "web");
         assertThat(machines()).isEmpty();
     }
 
     @Test
-    void a_machine_in_a_legacy_swarm_gets_its_containers() {
+    void starts_the_legacy_swarm_containers() {
         Done without = desk.type("create", "-d", "shell", "--shell-url", engine.url(), "--swarm", "web");
         assertThat(without.code()).isEqualTo(MachineError.NOT_CREATED);
-        assertThat(without.err()).contains("--swarm needs --swarm-discovery");
+        assertThat(without.err()).contains("--swarm requires --swarm-discovery");
 
         create(
                 "--swarm",
@@ -179,7 +182,7 @@ class PluginTest {
         return Files.readString(folder.resolve("store/machines/web/known_hosts"));
     }
 
-    /** What there is in the cloud. */
+    /** Returns the IDs of the machines that exist in the cloud. */
     private List<String> machines() throws IOException {
         try (Stream<Path> files = Files.list(folder.resolve("machines"))) {
             return files.map(file -> file.getFileName().toString()).toList();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that type docker-machine's commands by themselves, in the words that they are known to use. */
+/** Replays the command lines that other programs are known to run against docker-machine. */
 class ScriptsTest {
     @TempDir
     private Path folder;
@@ -23,19 +23,19 @@ class ScriptsTest {
     private String url = "";
 
     @BeforeEach
-    void a_plugin_and_an_engine() throws Exception {
+    void start_cloud() throws Exception {
         cloud = ShellCloud.in(folder);
         desk = cloud.desk();
         url = cloud.engine().url();
     }
 
     @AfterEach
-    void it_ends() {
+    void stop_cloud() {
         cloud.close();
     }
 
     @Test
-    void gitlab_runner_makes_a_machine_for_its_jobs_and_removes_it() throws Exception {
+    void gitlab_runner_creates_and_removes_a_machine() throws Exception {
         Path machine = folder.resolve("store/machines/web");
         runner("create", "--driver", "shell", "--shell-url=" + url, "web");
         runner("provision", "web");
@@ -62,7 +62,7 @@ class ScriptsTest {
     }
 
     @Test
-    void ansible_makes_an_inventory_of_the_machines_that_run() {
+    void ansible_builds_an_inventory_of_running_machines() {
         desk.must("create", "-d", "none", "--url", url, "db");
         assertThat(desk.must("ls", "-q", "--filter", "state=Running")).isEqualTo("db\nfirst\n");
         assertThat(desk.must("ls", "-q")).isEqualTo("db\nfirst\n");
@@ -80,7 +80,7 @@ class ScriptsTest {
     }
 
     @Test
-    void options_before_the_command_are_taken() {
+    void accepts_global_flags_before_the_command() {
         String other = folder.resolve("other").toString();
         desk.must(
                 "-s",
@@ -100,7 +100,7 @@ class ScriptsTest {
         assertThat(desk.must("ls", "-q")).isEqualTo("first\n");
     }
 
-    /** GitLab Runner wants no crash reported. */
+    /** Runs a command as GitLab Runner does, with crash reporting disabled. */
     private String runner(String... words) {
         List<String> all = new ArrayList<>(List.of("--bugsnag-api-token=no-report"));
         all.addAll(List.of(words));

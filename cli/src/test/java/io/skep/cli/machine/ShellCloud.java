@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A cloud of a test's own, whose machines the plugin {@code shell} makes, and one engine that answers for them all. What is done on the machine
- * {@code web} is done in a simulated world.
+ * A mock cloud whose machines the {@code shell} plugin creates. One mock engine responds for all of them, and the host
+ * of the machine {@code web} is simulated.
  *
- * @param desk from which it is used
+ * @param desk the command line that is configured to use this cloud
  */
 record ShellCloud(Desk desk, SimulatedWorld world, EngineOverTls engine) implements AutoCloseable {
     private static final String CLOUD = """
@@ -41,10 +41,13 @@ record ShellCloud(Desk desk, SimulatedWorld world, EngineOverTls engine) impleme
             esac
             """;
 
-    /** One in a folder, in which there is a machine {@code first} of the driver {@code none}, too. */
+    /**
+     * Creates a cloud in the directory. Its store already contains a machine named {@code first} with the {@code none}
+     * driver.
+     */
     static ShellCloud in(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
         Path store = folder.resolve("store");
-        // Certificates are judged by the real time.
+        // Certificates are validated against the real clock.
         FakePace pace = new FakePace();
         pace.pause(Duration.between(pace.now(), Instant.now()));
         SimulatedWorld world = SimulatedWorld.inMemory(store.resolve("machines/web/skep/.skep"), pace, Fate.KIND);

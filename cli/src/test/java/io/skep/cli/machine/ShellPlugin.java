@@ -23,15 +23,15 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A plugin of Docker Machine, {@code docker-machine-driver-shell}: a process that is called as those in Go are. What its machines are is the affair of a
- * shell script, which is told an act, the machine's id and its folder.
+ * A mock Docker Machine plugin, {@code docker-machine-driver-shell}, which runs as a process and speaks the protocol of
+ * Go plugins. It delegates to a shell script, which receives the action, the machine's ID and the machine's directory.
  */
 public final class ShellPlugin {
     private static final String GREETING = "CONNECT /_goRPC_ HTTP/1.0\n\n";
     private static final String SERVICE = "RPCServerDriver.";
     private static final long PATIENCE = 10_000_000_000L;
 
-    /** The number that Go's streams have for int. */
+    /** The gob type ID of Go's int. */
     private static final int INT = 2;
 
     private static final int NOTHING = 0;
@@ -42,10 +42,10 @@ public final class ShellPlugin {
     private ShellPlugin() {}
 
     /**
-     * Installs the plugin, and gives the program that it is to be told of, {@code SHELL_PROGRAM}.
+     * Installs the plugin and returns the path of the script, which the caller must pass as {@code SHELL_PROGRAM}.
      *
-     * @param folder that is on the PATH
-     * @param script what is done with machines
+     * @param folder a directory on the PATH
+     * @param script the shell script that manages the machines
      */
     public static Path install(Path folder, String script) throws IOException {
         program(folder.resolve("docker-machine-driver-shell"), """
@@ -61,16 +61,16 @@ public final class ShellPlugin {
     private static Path program(Path file, String text) throws IOException {
         Files.writeString(file, text);
         if (!file.toFile().setExecutable(true)) {
-            throw new IOException(file + " cannot be made a program");
+            throw new IOException("cannot make " + file + " executable");
         }
         return file;
     }
 
-    /** Serves whoever calls, and ends after ten seconds in which nobody did. */
+    /** Serves RPC calls, and exits after ten seconds without one. */
     public static void main(String[] none) throws IOException {
         if (!"42".equals(System.getenv("MACHINE_PLUGIN_TOKEN"))
                 || !"shell".equals(System.getenv("MACHINE_PLUGIN_DRIVER_NAME"))) {
-            throw new IllegalStateException("a plugin is started by others");
+            throw new IllegalStateException("the plugin must be started by docker-machine or skep");
         }
         ShellPlugin plugin = new ShellPlugin();
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -94,7 +94,7 @@ public final class ShellPlugin {
         System.exit(1);
     }
 
-    /** What a method answers. */
+    /** The result of an RPC method, with its gob type ID. */
     private record Answer(int type, Value value) {}
 
     private void serve(Socket caller) {
@@ -128,11 +128,11 @@ public final class ShellPlugin {
                 answers.write(answer.type() == NOTHING ? nothing : answer.type(), answer.value());
             }
         } catch (IOException over) {
-            // Whoever called has gone.
+            // The client disconnected.
         }
     }
 
-    /** Defines what Docker Machine has for options, and gives the type of a list of them. */
+    /** Registers Docker Machine's flag types and returns the type ID of a list of flags. */
     private static int flags(GobWriter answers) throws IOException {
         int texts = answers.list("[]string", GobWriter.TEXT);
         answers.name("*mcnflag.StringFlag", flag(answers, "StringFlag", GobWriter.TEXT));
@@ -213,7 +213,7 @@ public final class ShellPlugin {
         };
     }
 
-    /** Of a machine that does not run it is refused, as by Docker Machine's own drivers. */
+    /** Returns the engine's URL. Like Docker Machine's own drivers, fails if the machine is not running. */
     private String url() throws IOException {
         if (!runs()) {
             throw new IOException("Host is not running");
@@ -242,7 +242,7 @@ public final class ShellPlugin {
             return said;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IOException("it was interrupted", stopped);
+            throw new IOException("interrupted while waiting for the script", stopped);
         }
     }
 }

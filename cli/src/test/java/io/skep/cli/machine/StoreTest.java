@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that need no host. What is expected was recorded from docker-machine 0.16. */
+/** Tests the commands that need no host. The expected output was recorded from docker-machine 0.16. */
 class StoreTest {
-    /** As docker-machine writes it, but for the folder. */
+    /** The config as docker-machine writes it, with a placeholder for the store's directory. */
     private static final String CONFIG = """
             {
                 "ConfigVersion": 3,
@@ -101,7 +101,7 @@ class StoreTest {
     private Desk desk;
 
     @BeforeEach
-    void one_machine() {
+    void create_machine() {
         desk = new Desk(store);
         Done done = desk.type(
                 "create",
@@ -123,14 +123,14 @@ class StoreTest {
     }
 
     @Test
-    void the_record_of_a_machine_is_what_docker_machine_would_write() throws IOException {
+    void writes_the_same_config_as_docker_machine() throws IOException {
         String config = CONFIG.replace("STORE", store.toString());
         assertThat(Files.readString(store.resolve("machines/m1/config.json"))).isEqualTo(config);
         assertThat(desk.type("inspect", "m1").out()).isEqualTo(config + "\n");
     }
 
     @Test
-    void keys_are_for_their_owner_alone() throws IOException {
+    void keys_are_readable_only_by_their_owner() throws IOException {
         for (String key : new String[] {"certs/ca-key.pem", "certs/key.pem", "machines/m1/config.json"}) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(store.resolve(key))))
                     .as(key)
@@ -139,7 +139,7 @@ class StoreTest {
     }
 
     @Test
-    void a_second_machine_shares_the_authority_of_the_first() throws IOException {
+    void a_second_machine_reuses_the_ca() throws IOException {
         String before = Files.readString(store.resolve("certs/ca.pem"));
         assertThat(desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2")
                         .out())
@@ -148,7 +148,7 @@ class StoreTest {
     }
 
     @Test
-    void what_another_tool_wrote_stays_and_its_folder_may_be_another() throws IOException {
+    void preserves_unknown_fields_and_rebases_paths_from_another_store() throws IOException {
         Path file = store.resolve("machines/m1/config.json");
         Files.writeString(
                 file,
@@ -160,7 +160,7 @@ class StoreTest {
     }
 
     @Test
-    void a_record_of_a_newer_version_is_refused_and_one_that_is_broken_is_listed_as_such() throws IOException {
+    void rejects_a_newer_config_version_and_lists_a_corrupt_config_as_an_error() throws IOException {
         Path file = store.resolve("machines/m1/config.json");
         Files.writeString(file, CONFIG.replace("\"ConfigVersion\": 3", "\"ConfigVersion\": 4"));
         assertThat(desk.type("url", "m1").err()).contains("config version 4", "newer version");
@@ -172,7 +172,7 @@ class StoreTest {
     }
 
     @Test
-    void machines_are_listed_in_their_natural_order_with_what_is_wrong_with_them() {
+    void lists_machines_in_natural_order_with_their_errors() {
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m10");
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2");
         Done done = desk.type("ls");
@@ -199,7 +199,7 @@ class StoreTest {
         "state=Stopped, ''",
         "swarm=s1, 's1,s2'"
     })
-    void a_filter_lets_through_what_fits(String filter, String names) {
+    void lists_only_machines_that_match_the_filter(String filter, String names) {
         String discovery = "--swarm-discovery=token://x";
         desk.type("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", "--swarm-master", discovery, "s1");
         desk.type("create", "-d", "none", "--url=tcp://127.0.0.1:2", "--swarm", discovery, "s2");
@@ -263,7 +263,7 @@ class StoreTest {
                 "create -d generic y | 1 | generic driver requires the --generic-ip-address option",
                 "create -d generic --generic-ip-address 127.0.0.1 --generic-ssh-key /nope y | 3 | SSH key does not exist",
             })
-    void a_command_ends_as_docker_machine_does(String line, int code, String said) {
+    void matches_the_exit_code_and_output_of_docker_machine(String line, int code, String said) {
         Done done = desk.type(line.strip().split(" "));
         assertThat(done.code()).as(done.out() + done.err()).isEqualTo(code);
         assertThat(done.out() + done.err()).contains(said.strip().replace("NOBODY", NOBODY));
@@ -272,7 +272,7 @@ class StoreTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"ls -h", "create -h", "create -d generic --help", "ssh --help", "help env", "help", "", "-h"})
-    void help_tells_how_to_type_it(String line) {
+    void help_prints_the_usage(String line) {
         Done done = desk.type(line.isEmpty() ? new String[0] : line.split(" "));
         assertThat(done.code()).isZero();
         assertThat(done.out()).startsWith("Usage: docker-machine ");
@@ -285,7 +285,7 @@ class StoreTest {
     }
 
     @Test
-    void a_machine_is_removed_once_that_is_agreed_to() {
+    void removes_a_machine_only_after_confirmation() {
         assertThat(desk.answering("n\n", "rm", "m1").code()).isZero();
         assertThat(desk.type("ls", "-q").out()).isEqualTo("m1\n");
 
@@ -295,7 +295,7 @@ class StoreTest {
     }
 
     @Test
-    void the_folders_above_a_machine_are_no_machines() {
+    void does_not_treat_dot_and_dot_dot_as_machines() {
         for (String name : List.of(".", "..")) {
             assertThat(desk.type("rm", "-f", name).err()).contains("does not exist");
             assertThat(store.resolve("machines/m1/config.json")).exists();
@@ -303,11 +303,11 @@ class StoreTest {
     }
 
     @Test
-    void an_authority_without_its_certificate_is_not_replaced() throws IOException {
+    void does_not_replace_a_ca_key_whose_certificate_is_missing() throws IOException {
         Files.delete(store.resolve("certs/ca.pem"));
         Done done = desk.type("create", "-d", "none", "--url", "u", "m2");
         assertThat(done.code()).isEqualTo(1);
-        assertThat(done.err()).contains("ca-key.pem", "put it there, or move the key away");
+        assertThat(done.err()).contains("ca-key.pem", "Restore the certificate, or move the key");
         assertThat(store.resolve("certs/ca.pem")).doesNotExist();
     }
 }

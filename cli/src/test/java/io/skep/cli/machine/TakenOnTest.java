@@ -10,9 +10,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine that Docker Machine itself made, and skep never worked on. What is done on its host is done in a simulated world. */
+/** Tests a machine that Docker Machine created and that skep has never provisioned. The host is simulated. */
 class TakenOnTest {
-    /** As docker-machine 0.16 writes it, but for the store's folder and the options of a swarm. */
+    /**
+     * The config as docker-machine 0.16 writes it, with a placeholder for the store's directory and without the Swarm
+     * options.
+     */
     private static final String CONFIG = """
             {
                 "ConfigVersion": 3,
@@ -80,7 +83,7 @@ class TakenOnTest {
     private Path machine = Path.of("");
 
     @BeforeEach
-    void a_machine_of_docker_machine() throws Exception {
+    void write_docker_machine_config() throws Exception {
         cloud = ShellCloud.in(folder);
         machine = Files.createDirectories(folder.resolve("store/machines/web"));
         Files.writeString(
@@ -90,12 +93,12 @@ class TakenOnTest {
     }
 
     @AfterEach
-    void it_ends() {
+    void stop_cloud() {
         cloud.close();
     }
 
     @Test
-    void it_can_be_upgraded_at_once_and_keeps_the_settings_it_was_made_with() throws IOException {
+    void upgrades_without_provisioning_first_and_keeps_the_original_settings() throws IOException {
         cloud.desk().must("upgrade", "web");
 
         assertThat(topology()).contains("\"version\": \"29.0.2+dfsg1-1\"").doesNotContain("\"source\"");
@@ -110,7 +113,7 @@ class TakenOnTest {
     }
 
     @Test
-    void an_engine_of_dockers_own_packages_is_upgraded_from_there() throws IOException {
+    void upgrades_an_engine_from_dockers_packages_using_the_same_source() throws IOException {
         Files.writeString(Files.createDirectories(machine.resolve("skep")).resolve("version"), "28.5 docker\n");
         cloud.desk().must("provision", "web");
 

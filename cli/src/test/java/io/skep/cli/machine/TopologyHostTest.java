@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code skep machine} knows of a topology's hosts. One is adopted, which needs no more than an open port. */
+/**
+ * Tests how {@code skep machine} presents the hosts of a topology. The test adopts one host, which requires only an
+ * open port.
+ */
 class TopologyHostTest {
     @TempDir
     private Path folder;
@@ -26,7 +29,7 @@ class TopologyHostTest {
     private ServerSocket port;
 
     @BeforeEach
-    void a_topology_and_a_machine() throws IOException {
+    void apply_topology_and_create_machine() throws IOException {
         port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         desk = new Desk(folder.resolve("store")).beside(folder);
         Files.writeString(folder.resolve("main.hcl"), """
@@ -47,12 +50,12 @@ class TopologyHostTest {
     }
 
     @AfterEach
-    void it_ends() throws IOException {
+    void close_port() throws IOException {
         port.close();
     }
 
     @Test
-    void its_hosts_are_listed_beside_the_machines_of_the_store() throws IOException {
+    void lists_topology_hosts_along_with_stored_machines() throws IOException {
         assertThat(desk.type("ls", "--format", "{{.Name}} {{.DriverName}} {{.State}} {{.Active}}")
                         .out())
                 .isEqualTo("alpha skep:generic Running -\nweb none Running -\n");
@@ -71,14 +74,14 @@ class TopologyHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"start", "stop", "kill", "restart", "provision", "upgrade", "regenerate-certs -f", "rm -y"})
-    void only_the_topology_changes_them(String command) {
+    void refuses_to_modify_a_topology_host(String command) {
         Done done = desk.type((command + " alpha").split(" ", -1));
         assertThat(done.code()).isEqualTo(1);
-        assertThat(done.err()).contains("\"alpha\" is host.alpha of a topology, which alone changes it");
+        assertThat(done.err()).contains("\"alpha\" is managed by a topology as host.alpha. To change it, edit the topology");
     }
 
     @Test
-    void a_machine_of_the_same_name_goes_first() {
+    void a_stored_machine_hides_a_host_of_the_same_name() {
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "alpha");
         assertThat(desk.type("ls", "--format", "{{.Name}} {{.DriverName}}").out())
                 .isEqualTo("alpha none\nweb none\n");
@@ -86,14 +89,14 @@ class TopologyHostTest {
     }
 
     @Test
-    void docker_machine_knows_its_store_alone() {
+    void docker_machine_sees_only_the_store() {
         Desk scripts = new Desk(folder.resolve("store"));
         assertThat(scripts.type("ls", "-q").out()).isEqualTo("web\n");
         assertThat(scripts.type("ip", "alpha").err()).contains("Docker machine \"alpha\" does not exist.");
     }
 
     @Test
-    void the_folder_of_the_topology_may_be_told() {
+    void chdir_selects_the_topology() {
         assertThat(Main.run(List.of("-chdir=" + folder, "machine", "ip", "alpha"), desk.around()))
                 .isZero();
         assertThat(Main.run(List.of("-chdir=" + folder.resolve("store"), "machine", "ip", "alpha"), desk.around()))

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What commands do where something in the store is not as they need it. */
+/** Tests how commands handle missing, unreadable or expired contents of the store. */
 class TroubledStoreTest {
     @TempDir
     private Path store;
@@ -21,7 +21,7 @@ class TroubledStoreTest {
     private Desk desk;
 
     @BeforeEach
-    void one_machine() {
+    void create_machine() {
         desk = new Desk(store);
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:1", "m1");
     }
@@ -32,7 +32,7 @@ class TroubledStoreTest {
     }
 
     @Test
-    void a_machine_whose_plugin_is_gone_hides_no_other() throws IOException {
+    void a_machine_with_a_missing_plugin_does_not_hide_the_others() throws IOException {
         isOf("gone");
         desk.type("create", "-d", "none", "--url", "tcp://127.0.0.1:2", "m2");
 
@@ -45,7 +45,7 @@ class TroubledStoreTest {
     }
 
     @Test
-    void a_file_that_cannot_be_read_is_named() throws IOException {
+    void names_the_file_that_cannot_be_read() throws IOException {
         isOf("generic");
         Files.createDirectory(store.resolve("machines/m1/known_hosts"));
 
@@ -55,7 +55,7 @@ class TroubledStoreTest {
     }
 
     @Test
-    void an_engine_without_a_port_is_told_like_one_that_does_not_answer() {
+    void reports_a_url_without_a_port_as_a_connection_error() {
         desk.type("create", "-d", "none", "--url", "unix:///var/run/docker.sock", "here");
 
         Done done = desk.type("env", "here");
@@ -64,7 +64,7 @@ class TroubledStoreTest {
     }
 
     @Test
-    void an_authority_is_replaced_only_once_it_has_ended() throws IOException {
+    void replaces_the_ca_only_after_it_has_expired() throws IOException {
         Path file = store.resolve("certs/ca.pem");
         String before = Files.readString(file);
         desk.type("regenerate-certs", "-f", "--client-certs", "m1");

@@ -1,4 +1,4 @@
-/** Docker Machine's commands, as scripts know them. */
+/** Tests that Docker Machine's commands behave as scripts expect. */
 @NullMarked
 package io.skep.cli.machine;
 

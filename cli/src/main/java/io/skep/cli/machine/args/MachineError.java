@@ -3,15 +3,15 @@ package io.skep.cli.machine.args;
 import java.io.Serial;
 import java.util.Objects;
 
-/** What ends a command of {@code docker-machine}: the message for people, and the number the shell gets. */
+/** An error that ends a {@code docker-machine} command. Carries the message for the user and the exit code. */
 public final class MachineError extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** The exit code of everything that went wrong but checks before a machine is made. */
+    /** The exit code of every failure except a failed pre-create check. */
     public static final int FAILED = 1;
 
-    /** The exit code of a check before a machine is made. */
+    /** The exit code of a failed pre-create check. */
     public static final int NOT_CREATED = 3;
 
     private final int code;
@@ -21,12 +21,12 @@ public final class MachineError extends RuntimeException {
         this.code = code;
     }
 
-    /** Something went wrong. */
+    /** Returns an error with the exit code {@link #FAILED}. */
     public static MachineError failed(String message) {
         return new MachineError(message, FAILED);
     }
 
-    /** A check before a machine is made did not pass; nothing was made. */
+    /** Returns the error for a failed pre-create check, which means that nothing was created. */
     public static MachineError notCreated(String message) {
         return new MachineError(message, NOT_CREATED);
     }
@@ -36,7 +36,7 @@ public final class MachineError extends RuntimeException {
         return Objects.requireNonNull(super.getMessage());
     }
 
-    /** What the shell gets. */
+    /** Returns the exit code of the process. */
     public int code() {
         return code;
     }

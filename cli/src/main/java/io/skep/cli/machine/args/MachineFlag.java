@@ -4,53 +4,54 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An option of a command.
+ * The definition of a command-line flag.
  *
- * @param name without dashes
- * @param letter that stands for it; empty where none does
- * @param kind what follows it
- * @param preset its value where it is not given; of a list, nothing
- * @param variable of the environment that gives its value where it is not typed; empty where none does
- * @param usage for the help
+ * @param name the name, without dashes
+ * @param letter the one-letter alias, or empty if there is none
+ * @param kind the type of value that the flag takes
+ * @param preset the value to use if the flag is not set; empty for a list
+ * @param variable the environment variable that supplies the value if the flag is not on the command line, or empty if
+ *     there is none
+ * @param usage the description in the help
  */
 public record MachineFlag(String name, String letter, Kind kind, String preset, String variable, String usage) {
 
-    /** What follows an option. */
+    /** The type of value that a flag takes. */
     public enum Kind {
         TEXT,
         NUMBER,
-        /** Nothing follows, or {@code =true} and {@code =false} directly. */
+        /** Takes no separate value, but accepts {@code =true} and {@code =false}. */
         TRUTH,
-        /** A text; it may be given several times. */
+        /** Takes a string and may be repeated. */
         LIST
     }
 
-    /** One that takes a text. */
+    /** Returns a flag that takes a string. */
     public static MachineFlag text(String name, String preset, String usage) {
         return new MachineFlag(name, "", Kind.TEXT, preset, "", usage);
     }
 
-    /** One that takes a whole number. */
+    /** Returns a flag that takes an integer. */
     public static MachineFlag number(String name, int preset, String usage) {
         return new MachineFlag(name, "", Kind.NUMBER, String.valueOf(preset), "", usage);
     }
 
-    /** One that is there or not. */
+    /** Returns a boolean flag. */
     public static MachineFlag truth(String name, String usage) {
         return new MachineFlag(name, "", Kind.TRUTH, "", "", usage);
     }
 
-    /** One that may be given several times. */
+    /** Returns a repeatable flag that takes a string each time. */
     public static MachineFlag list(String name, String usage) {
         return new MachineFlag(name, "", Kind.LIST, "", "", usage);
     }
 
-    /** The same with a letter that stands for it. */
+    /** Returns a copy of this flag with a one-letter alias. */
     public MachineFlag orLetter(String another) {
         return new MachineFlag(name, another, kind, preset, variable, usage);
     }
 
-    /** The same, which the environment may give too. */
+    /** Returns a copy of this flag that an environment variable can also set. */
     public MachineFlag orVariable(String another) {
         return new MachineFlag(name, letter, kind, preset, another, usage);
     }
@@ -59,12 +60,12 @@ public record MachineFlag(String name, String letter, Kind kind, String preset, 
         return typed.equals(name) || (!letter.isEmpty() && typed.equals(letter));
     }
 
-    /** What the environment gives. */
+    /** Returns the value of this flag's environment variable, if it is set and not empty. */
     public Optional<String> given(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(variable)).filter(value -> !variable.isEmpty() && !value.isEmpty());
     }
 
-    /** How the help writes it. */
+    /** Returns the flag's syntax as the help shows it, including the default value. */
     public String spelled() {
         String shown = "--" + name + (letter.isEmpty() ? "" : ", -" + letter);
         return switch (kind) {
@@ -74,7 +75,7 @@ public record MachineFlag(String name, String letter, Kind kind, String preset, 
         };
     }
 
-    /** What the help says of it. */
+    /** Returns the flag's description as the help shows it, including the environment variable. */
     public String explained() {
         return usage + (variable.isEmpty() ? "" : " [$" + variable + "]");
     }

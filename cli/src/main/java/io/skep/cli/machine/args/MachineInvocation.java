@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command while it runs.
+ * One run of a command: its parsed arguments, its environment and the machines that it targets.
  *
- * @param program how the tool was typed, for advice
- * @param globals the options before the command
- * @param command that was typed
- * @param typed the words behind it
- * @param whole all words, the tool's own name first
- * @param around where it runs
- * @param topology the folder of the topology whose hosts are known beside the machines of the store; empty: only those are
+ * @param program the name the program was invoked by, for hints in messages
+ * @param globals the flags before the command name
+ * @param command the command to run
+ * @param typed the arguments after the command name
+ * @param whole the full command line, starting with the program name
+ * @param around the streams and environment of the process
+ * @param topology the directory of the topology whose hosts are available along with the store's machines; empty if
+ *     only the store is used
  */
 public record MachineInvocation(
         String program,
@@ -31,7 +32,7 @@ public record MachineInvocation(
         Optional<Path> topology)
         implements MachineContext {
 
-    /** The name that is meant where none is typed. */
+    /** The machine name that is used if the command line gives none. */
     public static final String USUAL = "default";
 
     @Override
@@ -39,12 +40,15 @@ public record MachineInvocation(
         return command.flags();
     }
 
-    /** The one machine that is meant: the one typed, else the one called default. */
+    /** Returns the first machine on the command line, or else the machine named {@code default}. */
     public MachineConfig target() {
         return machine(targets().getFirst());
     }
 
-    /** The machine of a name: of the store, else a host of the topology; fails where there is neither. */
+    /**
+     * Returns the machine with this name from the store, or else the topology's host with this name. Fails if neither
+     * exists.
+     */
     public MachineConfig machine(String name) {
         if (store().exists(name)) {
             return store().load(name);
@@ -55,7 +59,10 @@ public record MachineInvocation(
                 .orElseGet(() -> store().load(name));
     }
 
-    /** The same for a command that changes it, which those of a topology refuse. */
+    /**
+     * Like {@link #machine}, but for commands that modify the machine. Fails if the name refers to a host of the
+     * topology.
+     */
     public MachineConfig own(String name) {
         MachineConfig machine = machine(name);
         if (TopologyMachines.is(machine)) {
@@ -64,13 +71,16 @@ public record MachineInvocation(
         return machine;
     }
 
-    /** The hosts of the topology, as machines. */
+    /** Returns the hosts of the topology as machines. */
     public List<MachineConfig> hosts() {
         return topology.map(folder -> new TopologyMachines(folder, around).machines())
                 .orElse(List.of());
     }
 
-    /** The names of the machines that are meant. */
+    /**
+     * Returns the machine names on the command line, or else {@code default} if that machine exists. Fails if there is
+     * neither.
+     */
     public List<String> targets() {
         if (!typed.words().isEmpty()) {
             return typed.words();
@@ -81,7 +91,7 @@ public record MachineInvocation(
         throw MachineError.failed("Error: No machine name(s) specified and no \"" + USUAL + "\" machine exists");
     }
 
-    /** Shows the command's help. */
+    /** Prints the command's help. */
     public void help() {
         new MachineHelp(out(), program).of(command, command.flags());
     }

@@ -2,7 +2,7 @@ package io.skep.cli.machine.args;
 
 import java.io.Serial;
 
-/** Words that a command does not understand; the message names the word. */
+/** Thrown when a flag is unknown or has a missing or invalid value. The message names the flag. */
 public final class MachineUsageException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was typed behind a command's name: options and words, in whichever order. Options have one dash or two, and their value behind a space or
- * an equals sign; everything behind a lone {@code --} is a word.
+ * The flags and positional arguments of a command line, which may be mixed in any order. A flag starts with one or two
+ * dashes, and its value follows a space or an equals sign. Everything after a lone {@code --} is positional.
  */
 public final class ParsedArguments {
     private final Map<MachineFlag, List<String>> given = new HashMap<>();
@@ -23,7 +23,7 @@ public final class ParsedArguments {
         this.environment = environment;
     }
 
-    /** Reads words; an option before the first word counts only where {@code wholly} is false. */
+    /** Parses the arguments. If {@code interspersed} is false, flag parsing stops at the first positional argument. */
     public static ParsedArguments of(List<MachineFlag> flags, List<String> typed, Map<String, String> environment, boolean wholly)
             throws MachineUsageException {
         ParsedArguments result = new ParsedArguments(flags, environment);
@@ -31,7 +31,7 @@ public final class ParsedArguments {
         return result;
     }
 
-    /** All words as they are, with no option among them. */
+    /** Treats every argument as positional, without parsing flags. */
     public static ParsedArguments plain(List<String> typed, Map<String, String> environment) {
         ParsedArguments result = new ParsedArguments(List.of(), environment);
         result.words.addAll(typed);
@@ -88,39 +88,39 @@ public final class ParsedArguments {
         return value;
     }
 
-    /** The words that are no options. */
+    /** Returns the arguments that are not flags. */
     public List<String> words() {
         return List.copyOf(words);
     }
 
-    /** What was typed for an option, each time it was; nothing where it was not. */
+    /** Returns the value of each occurrence of a flag on the command line, or an empty list if it does not occur. */
     public List<String> given(String name) {
         return List.copyOf(given.getOrDefault(flag(name), List.of()));
     }
 
-    /** Whether an option was typed, or the environment gives it. */
+    /** Returns whether the flag is set on the command line or in the environment. */
     public boolean says(String name) {
         return !given(name).isEmpty() || flag(name).given(environment).isPresent();
     }
 
-    /** The value of a text, from the words typed, the environment or what is usual. */
+    /** Returns a flag's value from the command line, else from the environment, else its default. */
     public String text(String name) {
         MachineFlag flag = flag(name);
         List<String> values = given.getOrDefault(flag, List.of());
         return values.isEmpty() ? flag.given(environment).orElse(flag.preset()) : values.getLast();
     }
 
-    /** The value of a number. */
+    /** Returns the value of an integer flag. */
     public int number(String name) {
         return Integer.parseInt(text(name));
     }
 
-    /** Whether a truth was given. */
+    /** Returns the value of a boolean flag. */
     public boolean truth(String name) {
         return text(name).matches("true|1|t|T|TRUE|True");
     }
 
-    /** The values of a list, in the order in which they were given. */
+    /** Returns the values of a repeatable flag, in the order in which they were given. */
     public List<String> list(String name) {
         MachineFlag flag = flag(name);
         List<String> values = given.getOrDefault(flag, List.of());
@@ -135,6 +135,6 @@ public final class ParsedArguments {
     private MachineFlag flag(String name) {
         Optional<MachineFlag> found =
                 flags.stream().filter(each -> each.name().equals(name)).findFirst();
-        return found.orElseThrow(() -> new IllegalArgumentException("there is no option " + name));
+        return found.orElseThrow(() -> new IllegalArgumentException("flag is not defined: " + name));
     }
 }

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
 
-/** A question that is answered with y or n. */
+/** A confirmation prompt that the user answers with y or n. */
 public final class YesNoPrompt {
     private YesNoPrompt() {}
 
-    /** Asks; no answer is a no. */
+    /** Asks the question and returns whether the answer starts with y. No answer counts as no. */
     public static boolean given(MachineInvocation call, String question) {
         call.out().print(question + " (y/n): ");
         call.out().flush();

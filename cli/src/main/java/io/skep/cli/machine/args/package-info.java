@@ -1,4 +1,6 @@
-/** Parses the arguments of docker-machine's commands. */
+/**
+ * Parses the arguments of docker-machine's commands, and defines the invocation and the errors that all commands share.
+ */
 @NullMarked
 package io.skep.cli.machine.args;
 

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The block {@code HostOptions} of a new machine, with Docker Machine's names in Docker Machine's order. */
+/**
+ * Builds the {@code HostOptions} block of a new machine's {@code config.json}, with Docker Machine's field names and
+ * field order.
+ */
 final class HostOptions {
     private HostOptions() {}
 

@@ -4,11 +4,15 @@ import io.skep.cli.machine.args.MachineError;
 import java.io.IOException;
 import java.util.List;
 
-/** A program of this machine that takes over the terminal. */
+/** Runs a local program that takes over the terminal. */
 final class InteractiveProcess {
     private InteractiveProcess() {}
 
-    /** Runs it to its end and gives its exit code; fails where it is not installed. */
+    /**
+     * Runs the program until it exits and returns its exit code. Fails if the program is not installed.
+     *
+     * @param why the feature that needs the program, for the error message
+     */
     static int run(List<String> words, String why) throws InterruptedException {
         try {
             return new ProcessBuilder(words).inheritIO().start().waitFor();

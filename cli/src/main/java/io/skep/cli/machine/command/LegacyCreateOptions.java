@@ -5,7 +5,7 @@ import io.skep.cli.machine.args.ParsedArguments;
 import io.skep.cli.machine.host.InstallUrlOption;
 import java.io.PrintWriter;
 
-/** Options of {@code create} that scripts still type as they were right in their time, and what becomes of them for a new machine. */
+/** Handles {@code create} flag values that are obsolete but that existing scripts still pass. */
 final class LegacyCreateOptions {
     private static final String INSTALLER = "engine-install-url";
     private static final String STORAGE = "engine-storage-driver";
@@ -13,21 +13,24 @@ final class LegacyCreateOptions {
 
     private LegacyCreateOptions() {}
 
-    /** The storage driver that was asked for, or the one that took its place: engines since 24.0 do not start with {@code overlay}. */
+    /**
+     * Returns the requested storage driver, with {@code overlay} replaced by {@code overlay2}. Docker Engine 24.0 and
+     * later does not start with {@code overlay}.
+     */
     static String storageDriver(ParsedArguments typed) {
         String asked = typed.text(STORAGE);
         return asked.equals(OVERLAY) ? "overlay2" : asked;
     }
 
-    /** Says what is done otherwise than it was typed. */
+    /** Prints a warning for each flag value that skep replaces or ignores. */
     static void warn(MachineInvocation call) {
         PrintWriter err = call.err();
         if (call.typed().text(STORAGE).equals(OVERLAY)) {
-            err.println("WARNING: engines since 24.0 have no storage driver overlay: this machine gets overlay2.");
+            err.println("WARNING: Docker Engine 24.0 removed the overlay storage driver. This machine uses overlay2.");
         }
         if (call.typed().says(INSTALLER) && call.typed().text(INSTALLER).equals(InstallUrlOption.USUAL)) {
             err.println(
-                    "WARNING: the usual --engine-install-url is not run: the engine comes from the system's packages.");
+                    "WARNING: skep does not run the default --engine-install-url script." + " It installs Docker Engine from the distribution's packages.");
         }
     }
 }

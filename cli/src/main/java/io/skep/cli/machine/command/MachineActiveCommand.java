@@ -6,7 +6,7 @@ import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineState;
 import java.util.List;
 
-/** {@code active}: the machine that DOCKER_HOST leads to. */
+/** The {@code active} command, which prints the machine that {@code DOCKER_HOST} points to. */
 public final class MachineActiveCommand implements MachineCommand {
     @Override
     public String name() {

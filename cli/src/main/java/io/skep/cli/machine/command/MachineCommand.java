@@ -4,29 +4,32 @@ import io.skep.cli.machine.args.MachineFlag;
 import io.skep.cli.machine.args.MachineInvocation;
 import java.util.List;
 
-/** One command of Docker Machine. */
+/** A Docker Machine command, such as {@code create} or {@code ls}. */
 public interface MachineCommand {
-    /** As it is typed. */
+    /** Returns the name of the command on the command line. */
     String name();
 
-    /** One line for the list of commands. */
+    /** Returns a one-line summary for the list of commands. */
     String usage();
 
-    /** What its words are, for its help; empty where it has none. */
+    /** Returns the help text that describes the positional arguments, or an empty string if there are none. */
     default String description() {
         return "";
     }
 
-    /** Its options. */
+    /** Returns the flags that the command accepts. */
     default List<MachineFlag> flags() {
         return List.of();
     }
 
-    /** Whether options are read at all: a command for a host has options of its own. */
+    /**
+     * Returns whether the arguments are parsed for flags. A command that passes a command line on to a host returns
+     * false, because those flags belong to the remote command.
+     */
     default boolean readsFlags() {
         return true;
     }
 
-    /** Does it; fails with {@link io.skep.cli.machine.args.MachineError}. */
+    /** Runs the command. Fails with {@link io.skep.cli.machine.args.MachineError}. */
     void run(MachineInvocation call) throws InterruptedException;
 }

@@ -7,7 +7,7 @@ import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code config}: the options that make the docker client use a machine's engine. */
+/** The {@code config} command, which prints the flags that connect the Docker client to a machine's engine. */
 public final class MachineConfigCommand implements MachineCommand {
     @Override
     public String name() {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@code create}: makes a machine, or takes one in that is there, and puts an engine on it. */
+/** The {@code create} command, which creates a machine or adopts an existing host, and installs Docker Engine on it. */
 public final class MachineCreateCommand implements MachineCommand {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9\\-.]*");
     private static final Pattern DISCOVERY = Pattern.compile("[^:]*://.*");
@@ -29,7 +29,7 @@ public final class MachineCreateCommand implements MachineCommand {
             MachineFlag.text(
                             "engine-install-url",
                             InstallUrlOption.USUAL,
-                            "Custom URL to use for engine installation, or none; the usual one means the system's packages")
+                            "Custom URL to use for engine installation, or none; the default installs the distribution's packages")
                     .orVariable("MACHINE_DOCKER_INSTALL_URL"),
             MachineFlag.list(
                     "engine-opt", "Specify arbitrary flags to include with the created engine in the form flag=value"),
@@ -72,7 +72,10 @@ public final class MachineCreateCommand implements MachineCommand {
         return FLAGS;
     }
 
-    /** The driver that the words name: its own options are known only then. */
+    /**
+     * Returns the driver that the unparsed arguments select. The driver's own flags can be parsed only once the driver
+     * is known.
+     */
     public DriverMapping driverOf(MachineInvocation call) {
         List<String> words = call.typed().words();
         for (int i = 0; i < words.size(); i++) {
@@ -163,7 +166,7 @@ public final class MachineCreateCommand implements MachineCommand {
         return name;
     }
 
-    /** A machine as it is recorded before anything is made. */
+    /** Returns the config that is stored for a new machine before its host is created. */
     static MachineConfig machine(MachineInvocation call, String name, DriverMapping mapping) {
         ParsedArguments typed = call.typed();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();

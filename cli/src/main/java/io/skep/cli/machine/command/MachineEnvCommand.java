@@ -11,7 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code env}: what a shell runs to make the docker client use a machine's engine, or no longer. */
+/**
+ * The {@code env} command, which prints shell commands that point the Docker client at a machine's engine, or that
+ * unset those variables.
+ */
 public final class MachineEnvCommand implements MachineCommand {
     private static final String VERIFY = "DOCKER_TLS_VERIFY";
     private static final String HOST = "DOCKER_HOST";

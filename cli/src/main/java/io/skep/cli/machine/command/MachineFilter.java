@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * What {@code ls --filter} lets through: of each key one value must fit.
+ * The filter of {@code ls --filter}. A machine passes if it matches at least one value of every key.
  *
- * @param values by key
+ * @param values the accepted values by filter key
  */
 record MachineFilter(Map<String, List<String>> values) {
     private static final List<String> KEYS = List.of("swarm", "driver", "state", "name", "label");
@@ -52,7 +52,10 @@ record MachineFilter(Map<String, List<String>> values) {
                 && any("state", wanted -> wanted.equalsIgnoreCase(state(machine, call)));
     }
 
-    /** One that cannot be asked stands in error, and hides no other. */
+    /**
+     * Returns the machine's state. If the query fails, warns and returns the error state, so that the other machines
+     * are still listed.
+     */
     private static String state(MachineConfig machine, MachineInvocation call) {
         try {
             return call.drivers().of(machine).state(machine).toString();

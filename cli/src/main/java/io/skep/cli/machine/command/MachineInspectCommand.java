@@ -9,7 +9,7 @@ import io.skep.cli.machine.template.GoTemplate;
 import io.skep.cli.machine.template.GoTemplateException;
 import java.util.List;
 
-/** {@code inspect}: all that is recorded of a machine. */
+/** The {@code inspect} command, which prints a machine's stored config. */
 public final class MachineInspectCommand implements MachineCommand {
     @Override
     public String name() {

@@ -18,10 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * All machines of a store, and behind them the hosts of the topology, where there is one.
+ * All machines in the store, plus the hosts of the topology if there is one. A stored machine hides a host of the same
+ * name.
  *
- * @param machines whose files can be read
- * @param broken names of the others, and why
+ * @param machines the machines whose config could be loaded
+ * @param broken the error message of each machine that could not be loaded, by name
  */
 record MachineInventory(List<MachineConfig> machines, Map<String, String> broken) {
 
@@ -40,13 +41,13 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> broken
                     .filter(each -> !call.store().exists(each.name()))
                     .forEach(machines::add);
         } catch (UserError unread) {
-            call.err().println("WARNING: the hosts of the topology are not listed: " + unread.getMessage());
+            call.err().println("WARNING: cannot list the hosts of the topology: " + unread.getMessage());
         }
         machines.sort(Comparator.comparing(MachineConfig::name, NaturalOrder.NAMES));
         return new MachineInventory(machines, broken);
     }
 
-    /** Those that a filter lets through; what cannot be read is shown all the same. */
+    /** Returns the machines that match the filter. Machines that could not be loaded are always kept. */
     MachineInventory filtered(MachineFilter filter, MachineInvocation call) {
         return filter.isEmpty()
                 ? this
@@ -57,7 +58,7 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> broken
                         broken);
     }
 
-    /** The masters of legacy Swarms by their discovery. */
+    /** Returns the names of the legacy Swarm masters by discovery URL. */
     Map<String, String> masters() {
         Map<String, String> masters = new LinkedHashMap<>();
         machines.stream()
@@ -66,7 +67,10 @@ record MachineInventory(List<MachineConfig> machines, Map<String, String> broken
         return masters;
     }
 
-    /** A line for each, once it has answered or its seconds are over. */
+    /**
+     * Queries all machines concurrently and returns one row for each. A machine that does not respond in time gets a
+     * timeout row.
+     */
     List<MachineRow> asked(MachineInvocation call, int seconds) throws InterruptedException {
         Duration patience = Duration.ofSeconds(seconds);
         List<MachineRow> lines = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code ls}: all machines, each asked at the same time. */
+/** The {@code ls} command, which queries all machines concurrently and lists them. */
 public final class MachineLsCommand implements MachineCommand {
     private static final String TABLE = "table";
     private static final String USUAL = "table {{ .Name }}\t{{ .Active }}\t{{ .DriverName}}\t{{ .State }}\t{{ .URL }}"
@@ -85,7 +85,10 @@ public final class MachineLsCommand implements MachineCommand {
         return heads;
     }
 
-    /** Columns as Go's text/tabwriter sets them with a least width of 5 and 3 spaces between; the last one stays as it is. */
+    /**
+     * Aligns tab-separated columns like Go's text/tabwriter with a minimum width of 5 and a padding of 3. The last
+     * column is not padded.
+     */
     static List<String> aligned(List<String> lines) {
         List<List<String>> rows =
                 lines.stream().map(line -> Arrays.asList(line.split("\t", -1))).toList();

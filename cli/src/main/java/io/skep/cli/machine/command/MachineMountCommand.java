@@ -6,7 +6,7 @@ import io.skep.cli.machine.args.MachineInvocation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code mount}: a folder of a machine as one of this machine, with sshfs. */
+/** The {@code mount} command, which mounts a machine's directory locally with sshfs. */
 public final class MachineMountCommand implements MachineCommand {
     @Override
     public String name() {

@@ -7,10 +7,10 @@ import io.skep.cli.machine.host.MachineState;
 import io.skep.cli.machine.store.MachineConfig;
 import java.util.Locale;
 
-/** {@code start}, {@code stop}, {@code kill} and {@code restart}. */
+/** The {@code start}, {@code stop}, {@code kill} and {@code restart} commands. */
 public record MachinePowerCommand(Act act) implements MachineCommand {
 
-    /** What is done, and what is said of it. */
+    /** A power operation, with its help text and progress messages. */
     public enum Act {
         START("Start a machine", "Starting", "was started"),
         STOP("Stop a machine", "Stopping", "was stopped"),

@@ -7,7 +7,7 @@ import io.skep.cli.machine.store.MachineConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code ip}, {@code status} and {@code url}: one line of each machine. */
+/** The {@code ip}, {@code status} and {@code url} commands, which print one line per machine. */
 public record MachinePropertyCommand(String name, String usage, String description) implements MachineCommand {
 
     @Override

@@ -4,7 +4,7 @@ import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
 
-/** {@code provision}: goes on with a machine whose making was broken off, and puts right what was changed on it. */
+/** The {@code provision} command, which resumes an interrupted creation and corrects drift on the machine. */
 public final class MachineProvisionCommand implements MachineCommand {
     @Override
     public String name() {

@@ -7,7 +7,10 @@ import io.skep.cli.machine.host.MachineProvisioner;
 import io.skep.cli.machine.host.StoreCertificates;
 import java.util.List;
 
-/** {@code regenerate-certs}: another key and certificate for the engine; with {@code --client-certs} also what has ended of the store's own. */
+/**
+ * The {@code regenerate-certs} command, which issues a new key and certificate for the engine. With {@code
+ * --client-certs}, it also replaces the store's CA and client certificate if they have expired.
+ */
 public final class MachineRegenerateCertsCommand implements MachineCommand {
     @Override
     public String name() {

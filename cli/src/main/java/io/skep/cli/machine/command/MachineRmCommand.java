@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code rm}: the machine and all that is recorded of it go. */
+/** The {@code rm} command, which destroys a machine and deletes its files from the store. */
 public final class MachineRmCommand implements MachineCommand {
     @Override
     public String name() {

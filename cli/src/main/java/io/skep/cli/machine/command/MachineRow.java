@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of {@code ls}.
+ * One row of the {@code ls} output.
  *
- * @param swarm the name of its legacy Swarm's master
+ * @param swarm the name of the master of the machine's legacy Swarm
  */
 record MachineRow(
         String name,
@@ -30,7 +30,7 @@ record MachineRow(
         String version,
         Duration took) {
 
-    /** One whose file cannot be read. */
+    /** Returns the row for a machine whose config cannot be loaded. */
     static MachineRow broken(String name, String error) {
         return new MachineRow(
                 name,
@@ -47,7 +47,7 @@ record MachineRow(
                 Duration.ZERO);
     }
 
-    /** One that did not answer in time. */
+    /** Returns the row for a machine that did not respond in time. */
     static MachineRow silent(MachineConfig machine, Duration patience) {
         return new MachineRow(
                 machine.name(),
@@ -64,7 +64,7 @@ record MachineRow(
                 patience);
     }
 
-    /** One that is asked now. */
+    /** Queries the machine and returns its row. */
     static MachineRow asked(MachineInvocation call, MachineConfig machine, String swarm) throws InterruptedException {
         long begun = System.nanoTime();
         MachineState state = MachineState.ERROR;
@@ -81,7 +81,7 @@ record MachineRow(
         } catch (MachineError failed) {
             error = failed.getMessage();
         }
-        // Without a URL and without DOCKER_HOST both are empty, and no machine is active.
+        // If the machine has no URL and DOCKER_HOST is unset, both are empty. That must not count as active.
         boolean running = state == MachineState.RUNNING && !url.isEmpty();
         String current = call.around().environment().getOrDefault("DOCKER_HOST", "");
         boolean master = machine.truth("HostOptions", "SwarmOptions", "Master");
@@ -104,7 +104,7 @@ record MachineRow(
                 Duration.ofMillis((System.nanoTime() - begun) / 1_000_000));
     }
 
-    /** What a template may ask for. */
+    /** Returns the fields that a {@code --format} template can use. */
     Map<String, @Nullable Object> fields() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("Name", name);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code scp}: files from here to a machine, from a machine to here or to another machine. */
+/** The {@code scp} command, which copies files to, from or between machines. */
 public final class MachineScpCommand implements MachineCommand {
     @Override
     public String name() {
@@ -55,7 +55,10 @@ public final class MachineScpCommand implements MachineCommand {
         }
     }
 
-    /** Between two machines the files come through here: neither has the other's key. */
+    /**
+     * Returns the scp command line. A copy between two machines goes through the local host, because neither machine
+     * has the other's key.
+     */
     static List<String> whole(MachineInvocation call, RemotePath from, RemotePath to) {
         List<String> words = new ArrayList<>(List.of("scp", "-3"));
         if (call.typed().truth("recursive")) {
@@ -88,7 +91,10 @@ public final class MachineScpCommand implements MachineCommand {
         return words;
     }
 
-    /** rsync takes one pair of quotes off, and ssh needs those within for paths with a space. */
+    /**
+     * Wraps an argument that contains double quotes in single quotes. rsync strips one level of quoting, and ssh needs
+     * the inner quotes for paths with spaces.
+     */
     private static String quoted(String word) {
         return word.contains("\"") ? "'" + word + "'" : word;
     }

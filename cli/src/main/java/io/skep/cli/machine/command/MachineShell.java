@@ -3,7 +3,10 @@ package io.skep.cli.machine.command;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The shells that {@code env} speaks to: how each sets and forgets a variable, and is told to run what is printed. */
+/**
+ * The shells that {@code env} supports, each with its syntax for setting a variable, unsetting it and evaluating a
+ * command's output.
+ */
 enum MachineShell {
     BASH("export %s=\"%s\"", "unset %s", "#", "eval $(%s)"),
     FISH("set -gx %s \"%s\";", "set -e %s;", "#", "eval (%s)"),
@@ -26,7 +29,7 @@ enum MachineShell {
         this.running = running;
     }
 
-    /** The one asked for, else the user's own; all that are not known are spoken to as bash. */
+    /** Returns the requested shell, or else the user's shell. Unknown shells are treated as bash. */
     static MachineShell of(String asked, Map<String, String> environment) {
         String name = asked;
         if (name.isEmpty()) {
@@ -51,7 +54,7 @@ enum MachineShell {
         return forgetting.formatted(variable);
     }
 
-    /** Two lines that say how to run what a command line prints. */
+    /** Returns two comment lines that tell the user how to evaluate the output of the command line. */
     String hint(String commandLine) {
         return comment + " Run this command to configure your shell: \n" + comment + " "
                 + running.formatted(commandLine);

@@ -8,7 +8,7 @@ import io.skep.cli.machine.store.MachineConfig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code ssh}: a shell on a machine, or one command. */
+/** The {@code ssh} command, which opens a shell on a machine or runs one command there. */
 public final class MachineSshCommand implements MachineCommand {
     @Override
     public String name() {

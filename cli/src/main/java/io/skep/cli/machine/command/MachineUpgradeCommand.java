@@ -3,7 +3,7 @@ package io.skep.cli.machine.command;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.host.MachineProvisioner;
 
-/** {@code upgrade}: the newest engine that the machine's packages offer. */
+/** The {@code upgrade} command, which installs the latest engine that the machine's package repositories offer. */
 public final class MachineUpgradeCommand implements MachineCommand {
     @Override
     public String name() {

@@ -5,7 +5,7 @@ import io.skep.cli.machine.args.MachineError;
 import io.skep.cli.machine.args.MachineInvocation;
 import io.skep.cli.machine.store.MachineConfig;
 
-/** {@code version}: of the tool, or of a machine's engine. */
+/** The {@code version} command, which prints the version of this tool or of a machine's engine. */
 public final class MachineVersionCommand implements MachineCommand {
     @Override
     public String name() {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names as people order them: {@code web2} before {@code web10}, large letters like small ones. */
+/** Sorts names in natural order, ignoring case, so that {@code web2} comes before {@code web10}. */
 final class NaturalOrder {
     static final Comparator<String> NAMES = NaturalOrder::compare;
 

@@ -16,13 +16,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Does the same with several machines at a time, a few at once, and tells all that went wrong. */
+/** Runs an action on all targeted machines with limited concurrency, and reports all failures together. */
 final class ParallelMachineAction {
     private static final int AT_ONCE = 10;
 
     private ParallelMachineAction() {}
 
-    /** What is done with one. */
+    /** The operation to run on one machine. */
     @FunctionalInterface
     interface Act {
         void on(MachineConfig machine) throws InterruptedException;
@@ -51,7 +51,7 @@ final class ParallelMachineAction {
         }
     }
 
-    /** What a failure says to people; a fault of skep itself goes on as one. */
+    /** Returns the user-facing message of a failure. Any other exception is a bug in skep and is rethrown. */
     private static String words(MachineConfig machine, @Nullable Throwable cause) {
         return switch (cause) {
             case MachineError error -> error.getMessage();

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A path here or on a machine.
+ * A path argument of {@code scp} or {@code mount}, either local or on a machine.
  *
- * @param machine empty where it is here
- * @param user to log in as; empty for the machine's own
+ * @param machine the machine's SSH arguments, or empty for a local path
+ * @param user the user to log in as, or empty for the machine's default user
  */
 record RemotePath(Optional<SshArguments> machine, String user, String path) {
 
-    /** From {@code [[user@]machine:]path}. */
+    /** Parses {@code [[user@]machine:]path}. */
     static RemotePath of(MachineInvocation call, String typed) {
         int colon = typed.indexOf(':');
         if (colon < 0) {
@@ -36,12 +36,12 @@ record RemotePath(Optional<SshArguments> machine, String user, String path) {
         return new RemotePath(Optional.of(SshArguments.of(call, machine)), at < 0 ? "" : host.substring(0, at), path);
     }
 
-    /** What ssh has to know of it. */
+    /** Returns the ssh options that are needed to reach the path's machine. */
     List<String> options() {
         return SshArguments.options(machine.stream().toList());
     }
 
-    /** As scp and rsync take it. */
+    /** Returns the path in the syntax of scp and rsync. */
     String text() {
         return machine.map(each -> each.destination(user) + ":" + path).orElse(path);
     }

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How the system's own ssh is told of a machine: only with the key and the host key that belong to it.
+ * The arguments that connect the system's ssh to a machine, using only that machine's private key and host keys.
  *
- * @param way its options for {@code ssh}, {@code scp} and {@code sshfs}, but for the host key
- * @param known the file of its host keys; empty where the options tell
- * @param user to log in as; empty where the options tell
- * @param host as the options know it
+ * @param way the options for {@code ssh}, {@code scp} and {@code sshfs}, except for the host key options
+ * @param known the machine's {@code known_hosts} file, or empty if the options already select one
+ * @param user the user to log in as, or empty if the options already select one
+ * @param host the address, or the host alias that the options define
  */
 record SshArguments(List<String> way, Optional<Path> known, String user, String host) {
 
@@ -33,7 +33,7 @@ record SshArguments(List<String> way, Optional<Path> known, String user, String 
     }
 
     private static SshArguments of(MachineAccess access, MachineHostKey key) {
-        // Another tool, or the cloud, may have started it anew at another address.
+        // Another tool or the cloud provider may have restarted the machine with a new address.
         key.follow(access);
         List<String> words =
                 new ArrayList<>(List.of("-F", "/dev/null", "-o", "LogLevel=ERROR", "-o", "PasswordAuthentication=no"));
@@ -45,13 +45,13 @@ record SshArguments(List<String> way, Optional<Path> known, String user, String 
     }
 
     /**
-     * All options for some machines at once, as for a copy from one to another. Of an option that is there twice ssh takes the first alone, so
-     * their host keys are in one.
+     * Returns the combined options for several machines, for example to copy between two of them. ssh uses only the
+     * first occurrence of an option, so all {@code known_hosts} files go into one option.
      */
     static List<String> options(List<SshArguments> machines) {
         List<String> words = new ArrayList<>();
         machines.forEach(each -> words.addAll(each.way()));
-        // A key that is learned now is written to the first file: that of a machine which has none yet.
+        // ssh writes a new host key to the first file, so the file of a machine without a known key goes first.
         List<Path> known = machines.stream()
                 .flatMap(each -> each.known().stream())
                 .sorted(Comparator.comparing(file -> Files.exists(file)))
@@ -68,7 +68,7 @@ record SshArguments(List<String> way, Optional<Path> known, String user, String 
         return words;
     }
 
-    /** {@code user@address}, with another user where one is given. */
+    /** Returns {@code user@address}. A non-empty {@code userOverride} replaces the machine's user. */
     String destination(String another) {
         String name = another.isEmpty() ? user : another;
         return name.isEmpty() ? host : name + "@" + host;

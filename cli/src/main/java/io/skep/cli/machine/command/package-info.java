@@ -1,4 +1,4 @@
-/** One class for each of docker-machine's commands. */
+/** The implementations of docker-machine's commands, and the types that they share. */
 @NullMarked
 package io.skep.cli.machine.command;
 

@@ -14,31 +14,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which engine a machine was upgraded to last.
+ * The engine version that a machine was last upgraded to.
  *
- * @param version empty where it never was: any is right then
- * @param source where its packages are from, as an engine block says it; empty where nothing has to be said of that
+ * @param version the version, or empty if the machine was never upgraded and any version is acceptable
+ * @param source the package source as written in an {@code engine} block, or empty for the default
  */
 public record DesiredEngine(String version, String source) {
     private static final String DOCKER = EngineSource.DOCKER.word();
 
-    /** From the text it is kept as. */
+    /** Parses the stored form. */
     static DesiredEngine of(String text) {
         String[] words = text.split(" ", 2);
         return new DesiredEngine(words[0], words.length == 2 ? words[1] : "");
     }
 
-    /** As it is kept. */
+    /** Returns the stored form. */
     String text() {
         return (version + " " + source).strip();
     }
 
     /**
-     * The newest one from where the engine of a host came. Docker Machine took Docker's own packages on every system, which those of the
-     * distribution cannot bring to another version.
+     * Returns the latest version from the package source that the host's engine was installed from. Docker Machine
+     * installed Docker's own packages on every system, and the distribution's packages cannot upgrade those.
      *
-     * @param host its name, for people
-     * @param id of the act, another one each time
+     * @param host the host's name, for messages
+     * @param id the ID of the remote operation, which must be unique for each call
      */
     static DesiredEngine newest(String host, Connection connection, String id)
             throws RemoteException, InterruptedException {
@@ -54,7 +54,7 @@ public record DesiredEngine(String version, String source) {
         List<String> versions =
                 packages.versions(connection.look(packages.offer()).out());
         if (versions.isEmpty()) {
-            throw new UserError(host + ": there is no Docker Engine in " + packages.source());
+            throw new UserError(host + ": no Docker Engine package is available from " + packages.source());
         }
         return new DesiredEngine(versions.getFirst(), DOCKER);
     }

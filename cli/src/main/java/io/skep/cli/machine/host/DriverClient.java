@@ -30,7 +30,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         void run(Site site, HostTag tag) throws RemoteException, InterruptedException;
     }
 
-    /** Turns a failure of the operation into a {@link MachineError} whose message starts with the prefix. */
+    /** Runs the operation, and converts a failure to a {@link MachineError} whose message starts with the prefix. */
     static <T> T orFail(String prefix, Operation<T> operation) {
         try {
             return operation.run();
@@ -38,7 +38,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
             throw MachineError.failed(prefix + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw MachineError.failed(prefix + "it was interrupted.");
+            throw MachineError.failed(prefix + "the operation was interrupted.");
         }
     }
 
@@ -95,8 +95,7 @@ record DriverClient(MachineContext context, DriverMapping mapping) implements Ma
         }
         String address = machine.text(BLOCK, "IPAddress");
         if (address.isEmpty() && machine.hasLineage()) {
-            throw MachineError.failed("Machine \"" + machine.name() + "\" was never finished. To go on with it, type: "
-                    + context.program() + " provision " + machine.name());
+            throw MachineError.failed("Machine \"" + machine.name() + "\" was not fully created. To resume, run: " + context.program() + " provision " + machine.name());
         }
         return address;
     }

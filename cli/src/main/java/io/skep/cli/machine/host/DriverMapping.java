@@ -20,27 +20,27 @@ public interface DriverMapping extends AutoCloseable {
     /** The block of {@code config.json} that belongs to the driver. */
     String BLOCK = "Driver";
 
-    /** The driver's flags of {@code create}. */
+    /** Returns the flags that this driver adds to {@code create}. */
     List<MachineFlag> flags();
 
     /** Writes the flag values into a new machine's config. Fails with {@link io.skep.cli.machine.args.MachineError} if one is missing or invalid. */
     void configure(MachineConfig machine, ParsedArguments flags);
 
-    /** The driver that manages the machine. */
+    /** Returns the driver that manages the machine. */
     Driver driver(MachineConfig machine);
 
-    /** The machine's config as settings of that driver. */
+    /** Converts the machine's config to settings for that driver. */
     Entries settings(MachineConfig machine);
 
     /** Copies settings that were changed outside skep into the config, so that starting the machine does not undo them. */
     default void refresh(MachineConfig machine, Entries actual) {}
 
-    /** The SSH endpoint to store for a running host. */
+    /** Returns the SSH endpoint to store for a running host. */
     default Endpoint endpoint(Found host) {
         return host.endpoint().orElseThrow();
     }
 
-    /** The reasons why the pre-create check fails. */
+    /** Returns the reasons why the pre-create check fails, or an empty list if it passes. */
     default List<String> problems(MachineConfig machine) {
         return driver(machine).problems(settings(machine));
     }
@@ -48,7 +48,7 @@ public interface DriverMapping extends AutoCloseable {
     /** Copies files that the flags name into the new machine's directory. */
     default void importFiles(MachineConfig machine) {}
 
-    /** Whether machines have SSH access, without which they are not provisioned. */
+    /** Returns whether machines have SSH access. Machines without it are not provisioned. */
     default boolean hasSsh() {
         return true;
     }

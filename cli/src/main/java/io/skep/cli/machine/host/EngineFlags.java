@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of {@code --engine-opt}, which are flags of dockerd, as the fields of {@code daemon.json} that mean the same. Source: dockerd's reference,
- * where a flag that may be given several times is a list with a name in the plural.
+ * Converts {@code --engine-opt} values, which are dockerd flags, to the equivalent {@code daemon.json} fields. Follows
+ * the dockerd reference, in which a repeatable flag corresponds to a list with a plural name.
  */
 final class EngineFlags {
-    /** Flags that add to a list, which is called as they are with an s. */
+    /** Flags that append to a list. The list's name is the flag's name plus "s". */
     private static final Set<String> LISTS = Set.of(
             "authorization-plugin",
             "cdi-spec-dir",
@@ -33,7 +33,7 @@ final class EngineFlags {
             "registry-mirror",
             "storage-opt");
 
-    /** Flags that add {@code NAME=VALUE} to a map, likewise. */
+    /** Flags that add a {@code NAME=VALUE} entry to a map. The map's name is the flag's name plus "s". */
     private static final Set<String> MAPS = Set.of("add-runtime", "default-ulimit", "feature", "log-opt");
 
     private static final Map<String, String> OTHER_PLURALS = Map.of(
@@ -54,7 +54,7 @@ final class EngineFlags {
             "network-control-plane-mtu",
             "shutdown-timeout");
 
-    /** Flags of legacy Swarm's networks, which engines since 23.0 refuse to start with. */
+    /** Networking flags of legacy Swarm. Docker Engine 23.0 and later does not start with them. */
     private static final Set<String> GONE = Set.of("cluster-advertise", "cluster-store", "cluster-store-opt");
 
     private static final Set<String> DATA_ROOT = Set.of("g", "graph", "data-root");
@@ -62,7 +62,7 @@ final class EngineFlags {
 
     private static final Set<String> OURS = Set.of("H", "host", "tls", "tlsverify", "tlscacert", "tlscert", "tlskey");
 
-    /** Fields that an engine block has words of its own for. */
+    /** Maps {@code daemon.json} fields to their dedicated attributes in an {@code engine} block. */
     private static final Map<String, String> WORDS = Map.of(
             "insecure-registries", "insecure_registries",
             "log-driver", "log_driver",
@@ -73,12 +73,12 @@ final class EngineFlags {
 
     private EngineFlags() {}
 
-    /** The folder of images and containers, where an option names one. */
+    /** Returns the data directory for images and containers, if an option sets one. */
     static Optional<String> dataRoot(List<String> options) {
         return values(options, DATA_ROOT).reduce((_, last) -> last);
     }
 
-    /** Each as {@code NAME=VALUE}. */
+    /** Returns the engine labels that the options set, each as {@code NAME=VALUE}. */
     static List<String> labels(List<String> options) {
         return values(options, Set.of(LABEL)).toList();
     }
@@ -90,7 +90,10 @@ final class EngineFlags {
                 .map(each -> each[1]);
     }
 
-    /** What an engine block says for the options: words of its own, and the rest in {@code options}. */
+    /**
+     * Converts the options to attributes of an {@code engine} block. Fields without a dedicated attribute go into
+     * {@code options}.
+     */
     static Map<String, @Nullable Object> written(List<String> options) {
         Map<String, @Nullable Object> written = new LinkedHashMap<>();
         Map<String, @Nullable Object> rest = new LinkedHashMap<>();
@@ -104,7 +107,9 @@ final class EngineFlags {
         return written;
     }
 
-    /** The fields, in the order of the options; labels, {@code graph} and its like are left out. */
+    /**
+     * Converts the options to {@code daemon.json} fields, in order. Omits labels, and {@code graph} and its aliases.
+     */
     static Map<String, @Nullable Object> fields(List<String> options) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (String option : options) {
@@ -113,12 +118,10 @@ final class EngineFlags {
             String value = equals < 0 ? "true" : option.substring(equals + 1);
             if (GONE.contains(name)) {
                 throw MachineError.failed(
-                        "--engine-opt " + option + ": engines since 23.0 do not start with " + name
-                                + ". Overlay networks need swarm mode now: leave the option out, and see docs/guides/legacy-swarm.md.");
+                        "--engine-opt " + option + ": Docker Engine 23.0 and later does not start with " + name + ". Overlay networks now require swarm mode." + " Remove the option and see docs/guides/legacy-swarm.md.");
             }
             if (OURS.contains(name)) {
-                throw MachineError.failed("--engine-opt " + option
-                        + ": where the engine listens, and with which certificates, is looked after already.");
+                throw MachineError.failed("--engine-opt " + option + ": skep manages the engine's listen address and TLS certificates. Remove the option.");
             }
             if (!DATA_ROOT.contains(name) && !name.equals(LABEL)) {
                 add(fields, name, value);
@@ -177,7 +180,7 @@ final class EngineFlags {
     private static Matcher matched(String form, String value, String example) {
         Matcher matcher = Pattern.compile(form).matcher(value);
         if (!matcher.matches()) {
-            throw MachineError.failed("--engine-opt: \"" + value + "\" is not understood; write it as in " + example);
+            throw MachineError.failed("--engine-opt: invalid value \"" + value + "\". Use the format of this example: " + example);
         }
         return matcher;
     }

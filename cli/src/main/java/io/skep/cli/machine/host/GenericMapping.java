@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The driver {@code generic}: an existing host that is reachable over SSH. */
+/** Maps the {@code generic} driver, which adopts an existing host that is reachable over SSH. */
 record GenericMapping(MachineContext context) implements DriverMapping {
     private static final int SSH = 22;
     private static final Driver DRIVER = new GenericDriver();
@@ -84,7 +84,7 @@ record GenericMapping(MachineContext context) implements DriverMapping {
         });
     }
 
-    /** The first identity file that ssh would try, unless there is an agent. */
+    /** Returns the first identity file that ssh would try, or empty if an SSH agent is available. */
     private Optional<Path> defaultKey() {
         if (!context.around().environment().getOrDefault("SSH_AUTH_SOCK", "").isEmpty()) {
             return Optional.empty();

@@ -5,25 +5,25 @@ import io.skep.provision.engine.installer.script.InstallUrl;
 import java.util.Optional;
 
 /**
- * What {@code --engine-install-url} says of a machine's first engine.
+ * The value of {@code --engine-install-url}, which determines how a machine's engine is first installed.
  *
- * @param url as it was typed
+ * @param url the value as given on the command line
  */
 public record InstallUrlOption(String url) {
 
-    /** Stands in every record where nothing was typed, and means the system's packages. */
+    /** The value that is stored if the flag is not set. It selects the distribution's packages. */
     public static final String USUAL = "https://get.docker.com";
 
     static InstallUrlOption of(MachineConfig machine) {
         return new InstallUrlOption(machine.text("HostOptions", "EngineOptions", "InstallURL"));
     }
 
-    /** Whether the machine's image brings its engine: none is installed then. */
+    /** Returns whether the machine's image already includes an engine, so that none is installed. */
     boolean none() {
         return url.equals("none");
     }
 
-    /** The user's own script, where one is named. */
+    /** Returns the custom install script, if the value names one. */
     Optional<InstallUrl> script() {
         return url.isEmpty() || url.equals(USUAL) || none() ? Optional.empty() : Optional.of(new InstallUrl(url));
     }

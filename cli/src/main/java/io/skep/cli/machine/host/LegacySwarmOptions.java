@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A machine's part in a legacy Swarm, as {@code create --swarm} asks for it. */
+/** Interprets the options that {@code create --swarm} stores for a member of a legacy Swarm. */
 public final class LegacySwarmOptions {
     private static final String OPTIONS = "HostOptions";
     private static final String SWARM = "SwarmOptions";
@@ -16,23 +16,24 @@ public final class LegacySwarmOptions {
 
     private LegacySwarmOptions() {}
 
-    /** What must hold before a machine is made that is to be in one; fails with {@link MachineError#notCreated}. */
+    /** Validates the Swarm options before the machine is created. Fails with {@link MachineError#notCreated}. */
     public static void check(MachineConfig machine) {
         if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
             return;
         }
         if (machine.text(OPTIONS, SWARM, "Discovery").isEmpty()) {
-            throw MachineError.notCreated("Error with pre-create check: \"--swarm needs --swarm-discovery, such as"
-                    + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
+            throw MachineError.notCreated("Error with pre-create check: \"--swarm requires --swarm-discovery, such as" + " nodes://10.0.0.5:2376,10.0.0.6:2376\"");
         }
         String strategy = machine.text(OPTIONS, SWARM, "Strategy");
         if (!STRATEGIES.contains(strategy)) {
-            throw MachineError.notCreated("Error with pre-create check: \"there is no --swarm-strategy " + strategy
-                    + ", but " + String.join(", ", STRATEGIES) + "\"");
+            throw MachineError.notCreated("Error with pre-create check: \"unknown --swarm-strategy " + strategy + "; use one of " + String.join(", ", STRATEGIES) + "\"");
         }
     }
 
-    /** The block {@code legacy_swarm} of the machine's topology; empty where the machine is in none. */
+    /**
+     * Returns the {@code legacy_swarm} block of the machine's topology, or an empty map if the machine is not in a
+     * Swarm.
+     */
     static Map<String, @Nullable Object> block(MachineConfig machine, MachineAccess access) {
         Map<String, @Nullable Object> block = new LinkedHashMap<>();
         if (!machine.truth(OPTIONS, SWARM, "IsSwarm")) {
@@ -56,7 +57,7 @@ public final class LegacySwarmOptions {
         return options.stream().map(each -> each.replaceFirst("^--?", "")).toList();
     }
 
-    /** Its URL; fails where the machine has none. */
+    /** Returns the URL of the machine's Swarm manager. Fails if the machine is not a Swarm master. */
     public static String url(MachineConfig machine, String own) {
         if (!machine.truth(OPTIONS, SWARM, "Master")) {
             throw MachineError.failed("\"" + machine.name()
@@ -65,7 +66,7 @@ public final class LegacySwarmOptions {
         return "tcp://" + URI.create(own).getHost() + ":" + port(machine.text(OPTIONS, SWARM, "Host"));
     }
 
-    /** The URL of an engine with the port of its machine's manager. */
+    /** Returns the engine's URL with its port replaced by the Swarm manager's port. */
     public static String beside(String own, String manager) {
         return own.replaceFirst(":" + port(own) + "$", ":" + port(manager));
     }

@@ -1,21 +1,21 @@
 package io.skep.cli.machine.host;
 
 /**
- * How a machine is reached.
+ * The connection details of a machine.
  *
- * @param address of its SSH server
- * @param port of that
- * @param user to log in as
- * @param key the private key file; empty where an SSH agent has it, or OpenSSH knows where it is
- * @param engine the port that its engine listens at
+ * @param address the address of the SSH server
+ * @param port the port of the SSH server
+ * @param user the user to log in as
+ * @param key the private key file, or empty if an SSH agent or OpenSSH's own configuration provides the key
+ * @param engine the port that the engine listens on
  */
 public record MachineAccess(String address, int port, String user, String key, int engine) {
-    /** Where engines listen, unless they are told otherwise. */
+    /** The default TLS port of Docker Engine. */
     public static final int ENGINE = 2376;
 
     private static final int SSH = 22;
 
-    /** The name by which OpenSSH knows the machine's host key. */
+    /** Returns the name under which OpenSSH lists this machine in {@code known_hosts}. */
     String known() {
         return port == SSH ? address : "[" + address + "]:" + port;
     }

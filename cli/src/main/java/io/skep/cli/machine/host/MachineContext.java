@@ -12,18 +12,18 @@ import java.util.Optional;
 
 /** The store, certificates, environment and output streams of a running docker-machine command. */
 public interface MachineContext {
-    /** The name the program was invoked by, for hints in messages. */
+    /** Returns the name the program was invoked by, for hints in messages. */
     String program();
 
-    /** The flags before the command name. */
+    /** Returns the flags before the command name. */
     ParsedArguments globals();
 
-    /** The flags that the command has with every driver. */
+    /** Returns the command's flags that apply to every driver. */
     List<MachineFlag> commandFlags();
 
     CommandContext around();
 
-    /** The directory of the topology whose hosts are listed along with the store's machines, if any. */
+    /** Returns the directory of the topology whose hosts are listed along with the store's machines, if any. */
     Optional<Path> topology();
 
     default MachineStore store() {
@@ -32,7 +32,7 @@ public interface MachineContext {
         return new MachineStore(root.toAbsolutePath().normalize());
     }
 
-    /** The user's home directory. */
+    /** Returns the user's home directory. */
     default Path home() {
         return Path.of(around().environment().getOrDefault("HOME", System.getProperty("user.home")));
     }

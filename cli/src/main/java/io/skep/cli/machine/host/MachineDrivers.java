@@ -38,7 +38,7 @@ public record MachineDrivers(MachineContext context) {
         return new PluginMapping(name, context, plugins);
     }
 
-    /** Whom to ask about a machine. */
+    /** Returns the reader for a machine: the topology for one of its hosts, otherwise the machine's driver. */
     public MachineLook of(MachineConfig machine) {
         return context.topology()
                 .filter(_ -> TopologyMachines.is(machine))
@@ -56,12 +56,12 @@ public record MachineDrivers(MachineContext context) {
         return machine.hasLineage() ? named(machine.driverName()) : asInDockerMachine(machine.driverName());
     }
 
-    /** The folder in which the docker client finds what it needs for a machine's engine. */
+    /** Returns the directory with the TLS files that the Docker client needs for the machine's engine. */
     public Path certificates(MachineConfig machine) {
         return of(machine).certificates(machine).orElseGet(() -> context.store().folder(machine.name()));
     }
 
-    /** How the engine of a machine is asked at an address. */
+    /** Returns a TLS client for the machine's engine at the given URL. */
     public TlsEngineClient client(MachineConfig machine, String url) {
         String engine = URI.create(url).getAuthority();
         Optional<Path> own = of(machine).certificates(machine);
@@ -78,7 +78,7 @@ public record MachineDrivers(MachineContext context) {
                         context.certificate(machine, "tls-client-key", "key.pem"));
     }
 
-    /** The version of a machine's engine; fails where it does not answer. */
+    /** Returns the version of the machine's engine. Fails if the engine does not respond. */
     public String version(MachineConfig machine, String url) throws InterruptedException {
         try {
             return client(machine, url).version();
@@ -89,7 +89,10 @@ public record MachineDrivers(MachineContext context) {
         }
     }
 
-    /** Where the engine listens, once the certificates of both sides are seen to count. */
+    /**
+     * Returns the URL of the engine, or of the Swarm manager if {@code swarm} is true, after verifying the certificates
+     * with a TLS handshake.
+     */
     public String checkedUrl(MachineConfig machine, boolean swarm) {
         String own = of(machine).url(machine);
         String url = swarm ? LegacySwarmOptions.url(machine, own) : own;
@@ -107,7 +110,7 @@ public record MachineDrivers(MachineContext context) {
                 + "Be advised that this will trigger a Docker daemon restart which might stop running containers.\n");
     }
 
-    /** Why nobody is let in there; empty where one is. */
+    /** Returns the reason why a TLS connection to the URL fails, or empty if it succeeds. */
     private Optional<String> trouble(MachineConfig machine, String url) {
         try {
             if (URI.create(url).getPort() < 0) {

@@ -12,16 +12,19 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The SSH host key of a machine: learned when it is first reached, as Docker Machine's commands have no word for it, and never taken for another one
- * after that.
+ * Manages a machine's {@code known_hosts} file. Docker Machine has no flag for a host key, so skep trusts the key on
+ * first use and accepts no other key afterward.
  *
- * @param machine whose key it is
+ * @param machine the machine that the key belongs to
  */
 public record MachineHostKey(MachineContext context, MachineConfig machine) {
     private static final Duration START = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** Asks the machine for its keys, unless they are known; waits for one that is still starting. */
+    /**
+     * Scans and stores the machine's host keys unless they are already known. Waits for a machine that is still
+     * booting.
+     */
     void learn(MachineAccess access) throws InterruptedException {
         if (Files.exists(file())) {
             follow(access);
@@ -35,18 +38,17 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
             lines = scanned(words);
         }
         if (lines.isEmpty()) {
-            throw MachineError.failed("no SSH server answers at " + access.address() + " port " + access.port()
-                    + ". Is the machine running, and its SSH port open?");
+            throw MachineError.failed("no SSH server responds at " + access.address() + " port " + access.port() + ". Check that the machine is running and that its SSH port is open.");
         }
         context.store().write(file(), lines + "\n");
     }
 
-    /** Takes the key that the machine was given when it was made. */
+    /** Stores the host key that the machine was given when it was created. */
     void know(MachineAccess access, String line) {
         context.store().write(file(), access.known() + " " + line + "\n");
     }
 
-    /** A machine that has another address than before is known there by the keys it had. */
+    /** Rewrites the stored keys for the machine's current address, which may have changed. */
     public void follow(MachineAccess access) {
         if (!Files.exists(file())) {
             return;
@@ -64,7 +66,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         }
     }
 
-    /** Takes the next machine of the name for another one. */
+    /** Deletes the stored keys, so that the next host with this name may present different ones. */
     void forget() {
         try {
             Files.deleteIfExists(file());
@@ -73,7 +75,7 @@ public record MachineHostKey(MachineContext context, MachineConfig machine) {
         }
     }
 
-    /** Where they are written, as OpenSSH reads them; nothing is there before the machine was first reached. */
+    /** Returns the machine's {@code known_hosts} file, which does not exist before the first connection. */
     public Path file() {
         return context.store().folder(machine.name()).resolve("known_hosts");
     }

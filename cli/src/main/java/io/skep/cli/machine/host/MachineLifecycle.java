@@ -137,8 +137,7 @@ public final class MachineLifecycle {
         URI engine = URI.create(client.url(machine));
         await(
                 () -> OpenPort.answers(engine.getHost(), engine.getPort()),
-                "runs, and no engine answers at " + engine + ". To see to that, type: " + context.program()
-                        + " provision " + machine.name());
+                "is running, but no Docker Engine is listening at " + engine + ". To provision the machine, run: " + context.program() + " provision " + machine.name());
     }
 
     private void rebootOverSsh() throws InterruptedException {

@@ -4,30 +4,36 @@ import io.skep.cli.machine.store.MachineConfig;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What can be asked of machines, whoever looks after them: one of Docker Machine's drivers, or a topology. */
+/** Reads the status and connection details of machines, whether a Docker Machine driver or a topology manages them. */
 public interface MachineLook {
-    /** Whether it has hosts that skep reaches: else nothing is done on them. */
+    /** Returns whether skep can connect to these machines over SSH. If not, it runs nothing on them. */
     boolean reached();
 
-    /** How a machine is reached; fails where it is not. */
+    /** Returns the machine's connection details. Fails if the machine has no SSH access. */
     MachineAccess access(MachineConfig machine);
 
-    /** A configuration in which OpenSSH finds a machine by its name; empty where {@link #access} says all there is to say. */
+    /**
+     * Returns an OpenSSH configuration file that defines the machine by name, or empty if {@link #access} is
+     * sufficient.
+     */
     default Optional<Path> sshConfig(MachineConfig machine) {
         return Optional.empty();
     }
 
-    /** The folder of the certificate with which the docker client asks a machine's engine; empty where that is the store's. */
+    /**
+     * Returns the directory of the client certificate for the machine's engine, or empty if the store's certificate is
+     * used.
+     */
     default Optional<Path> certificates(MachineConfig machine) {
         return Optional.empty();
     }
 
-    /** How it stands; asked within the time of a connection. */
+    /** Queries the machine's current state. Takes at most as long as a connection attempt. */
     MachineState state(MachineConfig machine);
 
-    /** Where its engine listens; fails where it does not run. */
+    /** Returns the URL that the machine's engine listens on. Fails if the machine is not running. */
     String url(MachineConfig machine);
 
-    /** Its address; fails where there is none. */
+    /** Returns the machine's address. Fails if it has none. */
     String address(MachineConfig machine);
 }

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is done on a machine: its topology is written beside its record, and skep applies that. The topology's state lies there, too, so that a run
- * that was killed is gone on with by the next {@code provision}.
+ * Provisions a machine by writing a topology into the machine's directory and applying it. The topology's state is
+ * stored there too, so the next {@code provision} resumes a run that was killed.
  *
- * @param machine that is worked on
+ * @param machine the machine to provision
  */
 public record MachineProvisioner(MachineContext context, MachineConfig machine) {
     private static final String FOLDER = "skep";
@@ -40,37 +40,37 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
             echo "$1" > /etc/hostname && { grep -qx "127.0.1.1 $1" /etc/hosts || printf '\\n127.0.1.1 %s\\n' "$1" >> /etc/hosts; }""";
     private static final Address HOST = Address.of("host", MachineTopology.HOST);
 
-    /** Makes the machine what its record says. */
+    /** Brings the machine in line with its stored config. */
     public void apply() throws InterruptedException {
         apply(kept("renewal"), engine());
     }
 
-    /** The same with another key and certificate for the engine. */
+    /** Provisions the machine with a new key and certificate for the engine. */
     public void renewCertificates() throws InterruptedException {
         apply(context.around().pace().now().toString(), engine());
     }
 
-    /** The same with the newest engine that the machine's packages offer. */
+    /** Provisions the machine with the latest engine that its package repositories offer. */
     public void upgrade() throws InterruptedException {
         refuseUnreached();
         String id = "newest-engine-" + context.around().pace().now().toEpochMilli();
         apply(kept("renewal"), connected(connection -> DesiredEngine.newest(machine.name(), connection, id)));
     }
 
-    /** Starts the machine anew; its connections are lost then. */
+    /** Reboots the machine, which drops its connections. */
     void reboot() throws InterruptedException {
         refuseUnreached();
         connected(connection -> {
             try {
                 connection.run(REBOOT);
             } catch (RemoteException lost) {
-                // It went down before it could answer, as was asked.
+                // The host went down before it could respond, which is what the command asked for.
             }
             return machine;
         });
     }
 
-    /** What is done over a connection. */
+    /** An operation that uses a connection to the machine. */
     private interface Doing<T> {
         T on(Connection connection) throws RemoteException, InterruptedException;
     }
@@ -88,7 +88,10 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         }
     }
 
-    /** How its host is reached. One that skep never worked on, as Docker Machine made it, is recorded for that; nothing is changed there. */
+    /**
+     * Returns the host's outputs, which say how to connect to it. If Docker Machine created the host and skep has never
+     * provisioned it, first adds it to the state without changing it.
+     */
     private Entries host() throws InterruptedException {
         if (recorded().isEmpty()) {
             write(kept("renewal"), engine());
@@ -110,7 +113,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         keep("renewal", renewal);
         keep("version", engine.text());
         if (kept("prepared").isEmpty()) {
-            // The machine may have another address than the one that is recorded.
+            // The machine's address may differ from the one in the state.
             run("apply", "-target=" + HOST);
             name();
             Optional<InstallUrl> script = InstallUrlOption.of(machine).script();
@@ -122,13 +125,13 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         run("apply");
     }
 
-    /** Scripts count on it: a node of a swarm is called as its host is. */
+    /** Sets the hostname to the machine name. Scripts rely on this, because a swarm node is named after its host. */
     private void name() throws InterruptedException {
         Command naming = Command.changing("hostname", machine.name())
                 .or(Command.changing("sysctl", "-qw", "kernel.hostname=" + machine.name()))
                 .and(Command.changing("sh", "-c", KEEP_NAME, "sh", machine.name()));
         if (connected(connection -> connection.run(naming, _ -> {}, context.err()::println)) != 0) {
-            throw failure("it does not take its name");
+            throw failure("setting the hostname failed");
         }
     }
 
@@ -140,7 +143,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
                     context.out().flush();
                 }));
         if (!ran.ok()) {
-            throw failure("the script of --engine-install-url ended with " + ran.exit());
+            throw failure("the --engine-install-url script exited with code " + ran.exit());
         }
     }
 
@@ -162,7 +165,7 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
     private void refuseUnreached() {
         if (!context.drivers().of(machine).reached()) {
             throw MachineError.failed(
-                    "Machine \"" + machine.name() + "\" has no driver, so nothing can be done on it.");
+                    "Machine \"" + machine.name() + "\" has no driver, so skep cannot run commands on it.");
         }
     }
 
@@ -172,13 +175,12 @@ public record MachineProvisioner(MachineContext context, MachineConfig machine) 
         words.addAll(List.of(more));
         int code = Main.run(words, context.around());
         if (code != ExitCode.SUCCESS.number()) {
-            throw failure("what is said above went wrong");
+            throw failure("provisioning failed with the errors above");
         }
     }
 
     private MachineError failure(String what) {
-        return MachineError.failed("Machine \"" + machine.name() + "\": " + what + ". To go on from there, type: "
-                + context.program() + " provision " + machine.name());
+        return MachineError.failed("Machine \"" + machine.name() + "\": " + what + ". To resume, run: " + context.program() + " provision " + machine.name());
     }
 
     private Path folder() {

@@ -2,7 +2,7 @@ package io.skep.cli.machine.host;
 
 import io.skep.drivers.machine.Plugin.Power;
 
-/** How a machine stands, in Docker Machine's words. */
+/** The state of a machine. {@link #toString} returns the name that Docker Machine prints. */
 public enum MachineState {
     UNKNOWN(""),
     RUNNING("Running"),
@@ -20,7 +20,7 @@ public enum MachineState {
         this.word = word;
     }
 
-    /** What a plugin says of its machine. */
+    /** Converts the power state that a plugin reports. */
     static MachineState of(Power power) {
         return switch (power) {
             case UNKNOWN -> UNKNOWN;

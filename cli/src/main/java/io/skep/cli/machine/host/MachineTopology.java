@@ -11,22 +11,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topology that asks for one machine: its host, its engine, and the certificates of the store.
+ * Generates the topology for one machine: its host, its engine and the store's certificate authority.
  *
- * @param machine that is asked for
- * @param access how it is reached
- * @param authority the certificate of the store's authority, and its key
- * @param folder the machine's own, where its key and its host key are
- * @param renewal a value that changes makes another certificate for the engine; empty at first
- * @param wanted which engine, where the machine was upgraded; else the one that is there, or that the packages offer
+ * @param machine the machine to describe
+ * @param access the machine's connection details
+ * @param authority the paths of the store's CA certificate and CA key, in that order
+ * @param folder the machine's directory, which holds its SSH key and host keys
+ * @param renewal a token that causes a new engine certificate whenever it changes; initially empty
+ * @param wanted the engine version that the machine was upgraded to; without one, the installed engine is kept or the
+ *     packaged one is installed
  */
 public record MachineTopology(
         MachineConfig machine, MachineAccess access, List<Path> authority, Path folder, String renewal, DesiredEngine wanted) {
 
-    /** The name of the host in the topology, whatever the machine is called. */
+    /** The name of the host resource in the topology, which is the same for every machine. */
     static final String HOST = "machine";
 
-    /** As JSON, in which a topology may be written like in HCL. */
+    /** Returns the topology as JSON, which skep accepts as an alternative to HCL. */
     public String text() {
         Map<String, @Nullable Object> topology = new LinkedHashMap<>();
         topology.put("skep", Map.of("name", "machine-" + machine.name().replace('.', '-')));
@@ -59,7 +60,7 @@ public record MachineTopology(
         way.put("known_hosts", plain(folder.resolve("known_hosts").toString()));
         Map<String, @Nullable Object> host = new LinkedHashMap<>();
         host.put("name", plain(machine.name()));
-        // Whoever made the machine, here it is one that is there.
+        // The host already exists at this point, so the generic driver adopts it, whichever driver created it.
         host.put("driver", Map.of("generic", way));
         host.put("engine", engine());
         Map<String, @Nullable Object> legacy = LegacySwarmOptions.block(machine, access);
@@ -77,7 +78,7 @@ public record MachineTopology(
                 "source",
                 wanted.version().isEmpty() && InstallUrlOption.of(machine).none() ? "none" : wanted.source());
         if (machine.hasLineage() && machine.driverName().equals(VirtualBoxMapping.NAME)) {
-            // As on boot2docker, for scripts that type docker behind ssh.
+            // As on boot2docker, scripts can run docker over ssh without sudo.
             put(engine, "users", List.of(access.user()));
         }
         List<String> flags = machine.list("HostOptions", "EngineOptions", "ArbitraryFlags");
@@ -98,7 +99,7 @@ public record MachineTopology(
         return engine;
     }
 
-    /** Docker Machine gives every engine a label with its driver. */
+    /** Returns the engine's labels. Like Docker Machine, adds a {@code provider} label with the driver's name. */
     private List<String> labels(List<String> flags) {
         List<String> labels = machine.list("HostOptions", "EngineOptions", "Labels");
         labels.addAll(EngineFlags.labels(flags));
@@ -123,7 +124,7 @@ public record MachineTopology(
         }
     }
 
-    /** Behind what {@code --engine-opt} gave for the same. */
+    /** Appends values to a list, after those that {@code --engine-opt} set for the same attribute. */
     private static void add(Map<String, @Nullable Object> map, String name, List<String> values) {
         List<Object> all = new ArrayList<>();
         if (map.get(name) instanceof List<?> before) {
@@ -148,7 +149,7 @@ public record MachineTopology(
         };
     }
 
-    /** A text in which nothing is taken for an expression. */
+    /** Escapes template sequences, so that no part of the string is evaluated as an expression. */
     private static String plain(String text) {
         return text.replace("${", "$${").replace("%{", "%%{");
     }

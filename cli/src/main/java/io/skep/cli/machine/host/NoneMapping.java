@@ -14,7 +14,7 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import java.util.Optional;
 
-/** The driver {@code none}: an engine that is managed elsewhere and known only by its URL. */
+/** Maps the {@code none} driver, which registers an engine that is managed elsewhere and known only by its URL. */
 final class NoneMapping implements DriverMapping {
     @Override
     public List<MachineFlag> flags() {

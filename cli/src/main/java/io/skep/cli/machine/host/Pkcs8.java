@@ -2,12 +2,15 @@ package io.skep.cli.machine.host;
 
 import java.io.ByteArrayOutputStream;
 
-/** Puts the key of Docker Machine's files, PKCS #1 (RFC 8017, A.1.2), into the wrapping that Java reads, PKCS #8 (RFC 5208). */
+/**
+ * Wraps an RSA key in PKCS #1 format (RFC 8017, A.1.2), which Docker Machine writes, in the PKCS #8 format (RFC 5208)
+ * that Java reads.
+ */
 final class Pkcs8 {
     private static final int SEQUENCE = 0x30;
     private static final int OCTETS = 0x04;
     private static final byte[] VERSION = {0x02, 0x01, 0x00};
-    /** rsaEncryption, 1.2.840.113549.1.1.1, and no parameters. */
+    /** The algorithm identifier: rsaEncryption (1.2.840.113549.1.1.1) without parameters. */
     private static final byte[] RSA = {
         0x30, 0x0d, 0x06, 0x09, 0x2a, (byte) 0x86, 0x48, (byte) 0x86, (byte) 0xf7, 0x0d, 0x01, 0x01, 0x01, 0x05, 0x00
     };

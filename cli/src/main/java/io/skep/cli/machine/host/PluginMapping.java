@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A driver that is a docker-machine plugin: a {@code docker-machine-driver-NAME} binary, or one built into {@code docker-machine}. */
+/**
+ * Maps a driver that is a docker-machine plugin: a {@code docker-machine-driver-NAME} binary, or one built into {@code
+ * docker-machine}.
+ */
 final class PluginMapping implements DriverMapping {
     private final String name;
     private final MachineContext context;
@@ -88,7 +91,10 @@ final class PluginMapping implements DriverMapping {
         };
     }
 
-    /** What docker-machine sends to a plugin: the values of the flags that all drivers share, and of the plugin's own. */
+    /**
+     * Returns what docker-machine sends to a plugin: the values of the flags that all drivers share, and of the
+     * plugin's own flags.
+     */
     private Entries options(ParsedArguments typed, List<PluginFlag> own) {
         Entries options = Entries.NONE;
         for (MachineFlag flag : context.commandFlags()) {
@@ -110,7 +116,7 @@ final class PluginMapping implements DriverMapping {
         };
     }
 
-    /** The value from the command line, else from the environment, else the default. */
+    /** Returns the value from the command line, else from the environment, else the default. */
     private static Value value(ParsedArguments typed, PluginFlag flag, Map<String, String> environment) {
         List<String> given = typed.given(flag.name());
         if (given.isEmpty()) {

@@ -15,21 +15,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The certificate authority and the client certificate of a store, for all of its machines: made with the first machine, and anew only where
- * that is asked for.
+ * Manages the certificate authority and client certificate that all machines in a store share. They are created with
+ * the first machine and replaced only on request.
  *
- * @param call for whom
+ * @param call the running command, which supplies the store and the TLS flags
  */
 public record StoreCertificates(MachineInvocation call) {
-    /** As long as those of Docker Machine. */
+    /** The same validity period that Docker Machine uses. */
     private static final Duration VALID = Duration.ofDays(1080);
 
-    /** Makes what is missing. An authority that has ended is no reason to make another: every machine would be out of reach. */
+    /**
+     * Creates any missing certificates. An expired CA is an error and is not replaced, because a new CA would make
+     * every machine unreachable.
+     */
     public void prepare() throws InterruptedException {
         alone(this::complete);
     }
 
-    /** Commands that begin at the same time in an empty store would each make an authority, and each other's machines would be out of reach. */
+    /**
+     * Runs the action under a file lock. Without it, concurrent commands in an empty store would each create a CA and
+     * make each other's machines unreachable.
+     */
     private void alone(Runnable work) throws InterruptedException {
         Path lock = call.store().certificatesLock();
         try {
@@ -48,8 +54,7 @@ public record StoreCertificates(MachineInvocation call) {
         if (!Files.exists(certificate)) {
             if (Files.exists(key)) {
                 throw MachineError.failed(
-                        "The certificate authority key already exists at " + key + ", and its certificate is not at "
-                                + certificate + ". Please put it there, or move the key away.");
+                        "The certificate authority key already exists at " + key + ", but its certificate is missing from " + certificate + ". Restore the certificate, or move the key to create a new certificate authority.");
             }
             makeAuthority();
         }
@@ -60,8 +65,8 @@ public record StoreCertificates(MachineInvocation call) {
     }
 
     /**
-     * Makes anew what has ended, as Docker Machine does. An authority that still counts stays: another one would put every machine out of reach
-     * that is not named now.
+     * Replaces expired certificates, as Docker Machine does. A valid CA is kept, because a new one would make every
+     * machine that this command does not name unreachable.
      */
     public void renew() throws InterruptedException {
         alone(() -> {
@@ -75,7 +80,9 @@ public record StoreCertificates(MachineInvocation call) {
         });
     }
 
-    /** Puts what the docker client needs beside a machine's own file, where {@code env} tells it to look. */
+    /**
+     * Copies the Docker client's TLS files into the machine's directory, which is where {@code env} points the client.
+     */
     public void copyTo(MachineConfig machine) {
         Path folder = call.store().folder(machine.name());
         call.store().write(folder.resolve("ca.pem"), text(call.certificate(machine, "tls-ca-cert", "ca.pem")));
@@ -85,13 +92,11 @@ public record StoreCertificates(MachineInvocation call) {
 
     private void check() {
         end(authority()).ifPresent(end -> {
-            throw MachineError.failed("The certificate authority " + authority() + " " + end
-                    + ". All machines need another one: " + call.program()
-                    + " regenerate-certs --client-certs and the names of all machines.");
+            throw MachineError.failed("The certificate authority " + authority() + " " + end + ". To replace it, run `" + call.program() + " regenerate-certs --client-certs` with the names of all machines.");
         });
     }
 
-    /** Since when a certificate counts no longer; empty where it does, or there is none. */
+    /** Returns a phrase that says when the certificate expired, or empty if it has not expired or does not exist. */
     private Optional<String> end(Path certificate) {
         if (!Files.exists(certificate)) {
             return Optional.empty();
@@ -101,7 +106,7 @@ public record StoreCertificates(MachineInvocation call) {
                     .trouble(call.around().pace().now())
                     .filter(each -> each.startsWith("expired"));
         } catch (IOException broken) {
-            throw MachineError.failed(certificate + " cannot be read: " + broken.getMessage());
+            throw MachineError.failed("cannot read " + certificate + ": " + broken.getMessage());
         }
     }
 
@@ -121,7 +126,7 @@ public record StoreCertificates(MachineInvocation call) {
             call.store().write(clientKey(), client.key());
             call.store().write(clientCertificate(), client.certificate());
         } catch (IOException broken) {
-            throw MachineError.failed(authority() + " and " + authorityKey() + " cannot sign: " + broken.getMessage());
+            throw MachineError.failed("cannot sign the client certificate with " + authority() + " and " + authorityKey() + ": " + broken.getMessage());
         }
     }
 
@@ -149,7 +154,9 @@ public record StoreCertificates(MachineInvocation call) {
         return call.certificate("tls-client-key", "key.pem");
     }
 
-    /** All files there are, for a machine's record. */
+    /**
+     * Returns the paths for a machine's config, in this order: CA certificate, CA key, client certificate, client key.
+     */
     public List<Path> files() {
         return List.of(authority(), authorityKey(), clientCertificate(), clientKey());
     }

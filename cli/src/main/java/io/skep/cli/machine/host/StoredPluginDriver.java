@@ -151,8 +151,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
 
     private void warnOfOrphan() {
         context.err()
-                .println("WARNING: \"" + machine.name() + "\" was being made when its plugin ended. What that"
-                        + " told is removed now; please look whether there is another machine of that name.");
+                .println("WARNING: the plugin exited while it was creating \"" + machine.name() + "\". skep is removing the host that the plugin had reported." + " Check your provider for another machine with this name.");
     }
 
     @Override
@@ -244,9 +243,7 @@ record StoredPluginDriver(MachineContext context, Plugins plugins, MachineConfig
         while (plugin.power() != wanted) {
             if (System.nanoTime() > deadline) {
                 throw new RemoteException(
-                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(wanted) + " after "
-                                + POWER_TIMEOUT.toMinutes() + " minutes; its plugin says: "
-                                + MachineState.of(plugin.power()),
+                        "Machine \"" + machine.name() + "\" is not " + MachineState.of(wanted) + " after " + POWER_TIMEOUT.toMinutes() + " minutes. Its plugin reports: " + MachineState.of(plugin.power()),
                         false);
             }
             Thread.sleep(POLL_INTERVAL);

@@ -29,18 +29,18 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An engine that is asked over TLS on a TCP port, with a client's certificate.
+ * A minimal client for an engine that listens on a TCP port and requires a TLS client certificate.
  *
- * @param host as in a URL, with the port
- * @param authority whose certificates count
- * @param certificate of the client
- * @param key of the client
+ * @param host the host and port, as in a URL
+ * @param authority the file of CA certificates to trust
+ * @param certificate the client certificate file
+ * @param key the client's private key file
  */
 public record TlsEngineClient(String host, Path authority, Path certificate, Path key) {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final String PKCS1 = "RSA PRIVATE KEY";
 
-    /** Shakes hands, which shows whether both sides take each other's certificate. */
+    /** Performs a TLS handshake, which verifies that each side accepts the other's certificate. */
     public void check() throws IOException, GeneralSecurityException {
         URI address = URI.create("tcp://" + host);
         try (SSLSocket socket = (SSLSocket) context().getSocketFactory().createSocket()) {
@@ -53,7 +53,7 @@ public record TlsEngineClient(String host, Path authority, Path certificate, Pat
         }
     }
 
-    /** The version of the engine. */
+    /** Returns the version that the engine reports. */
     public String version() throws IOException, GeneralSecurityException, InterruptedException {
         try (HttpClient client = HttpClient.newBuilder()
                 .sslContext(context())
@@ -68,11 +68,11 @@ public record TlsEngineClient(String host, Path authority, Path certificate, Pat
             String version =
                     JsonMapper.shared().readTree(answer.body()).path("Version").asString("");
             if (version.isEmpty()) {
-                throw new IOException(host + " answers " + answer.statusCode() + " and tells no version");
+                throw new IOException(host + " returned HTTP status " + answer.statusCode() + " without a version");
             }
             return version;
         } catch (JacksonException another) {
-            throw new IOException("what answers at " + host + " is no Docker Engine", another);
+            throw new IOException("the server at " + host + " is not a Docker Engine", another);
         }
     }
 
@@ -80,7 +80,7 @@ public record TlsEngineClient(String host, Path authority, Path certificate, Pat
         return context(authority, certificate, key);
     }
 
-    /** What shows a certificate and takes those of an authority. */
+    /** Returns an SSL context that presents the given certificate and trusts the given CA. */
     public static SSLContext context(Path authority, Path certificate, Path key)
             throws IOException, GeneralSecurityException {
         char[] none = {};

@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts of a topology, as Docker Machine's commands know machines. What is said of them is read from the state. They can be looked at and logged
- * in to; only their topology changes them.
+ * Presents the hosts of a topology as machines, using the data in the state. Docker Machine's commands can inspect
+ * these hosts and log in to them, but only the topology can change them.
  */
 public final class TopologyMachines implements MachineLook {
     private static final String DRIVER = "skep:";
@@ -32,32 +32,30 @@ public final class TopologyMachines implements MachineLook {
     private final SkepCommand skep;
 
     /**
-     * Those of one topology.
+     * Creates a view of one topology's hosts.
      *
-     * @param folder the topology's
+     * @param folder the topology's directory
      */
     public TopologyMachines(Path folder, CommandContext around) {
         this.skep = SkepCommand.in(folder, around);
     }
 
-    /** Whether a machine is such a host. */
+    /** Returns whether the machine is a host of a topology. */
     public static boolean is(MachineConfig machine) {
         return machine.driverName().startsWith(DRIVER);
     }
 
-    /** Returns the name of such a host in its ssh_config. */
+    /** Returns the alias of a topology's host in the generated ssh_config. */
     public static String sshAlias(MachineConfig machine) {
         return SshSyntax.alias(machine.name());
     }
 
-    /** What a command says that would change one. */
+    /** Returns the error for a command that would modify a host of a topology. */
     public static MachineError refusal(MachineConfig machine) {
-        return MachineError.failed("\"" + machine.name() + "\" is " + machine.text(BLOCK, "Address")
-                + " of a topology, which alone changes it: edit that, and type skep apply."
-                + " To turn it off or on, type skep stop, start or restart");
+        return MachineError.failed("\"" + machine.name() + "\" is managed by a topology as " + machine.text(BLOCK, "Address") + ". To change it, edit the topology and run `skep apply`." + " To power it off or on, run `skep stop`, `skep start` or `skep restart`.");
     }
 
-    /** All that are recorded, in the order of their names; none where nothing is. */
+    /** Returns all hosts in the state, sorted by name, or an empty list if there is no state. */
     public List<MachineConfig> machines() {
         return Checkout.state(skep, List.of()).stream()
                 .flatMap(state -> SshConfig.recorded(state).entrySet().stream())
@@ -98,7 +96,7 @@ public final class TopologyMachines implements MachineLook {
                 MachineAccess.ENGINE);
     }
 
-    /** The one that knows the jumps on the way, too. */
+    /** Writes and returns the topology's ssh_config, which also includes any jump hosts. */
     @Override
     public Optional<Path> sshConfig(MachineConfig machine) {
         SshConfig config = new SshConfig(skep);
@@ -111,7 +109,7 @@ public final class TopologyMachines implements MachineLook {
         return Optional.of(engine(machine).files());
     }
 
-    /** One behind another host cannot be asked from here, and is taken to be as it was left. */
+    /** Probes the SSH port. A host behind a jump host cannot be probed directly and is assumed to be running. */
     @Override
     public MachineState state(MachineConfig machine) {
         return machine.truth(BLOCK, "Jump") || OpenPort.answers(address(machine), machine.number(BLOCK, "SSHPort"))

@@ -15,17 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The driver {@code virtualbox}, on skep's own driver: docker-machine's boots boot2docker, which is discontinued. */
+/**
+ * Maps the {@code virtualbox} driver to skep's own VirtualBox driver. Docker Machine's driver boots boot2docker, which
+ * is discontinued.
+ */
 record VirtualBoxMapping(MachineContext context) implements DriverMapping {
     static final String NAME = "virtualbox";
-    private static final String UNUSED = "Accepted and not used";
+    private static final String UNUSED = "Accepted for compatibility and ignored";
 
     private static final List<MachineFlag> ALL = Stream.of(
                     Stream.of(
                             MachineFlag.number(
                                             "virtualbox-cpu-count",
                                             1,
-                                            "number of CPUs for the machine (-1 to use all there are)")
+                                            "number of CPUs for the machine (-1 to use all available CPUs)")
                                     .orVariable("VIRTUALBOX_CPU_COUNT"),
                             MachineFlag.number("virtualbox-memory", 1024, "Size of memory for host in MB")
                                     .orVariable("VIRTUALBOX_MEMORY_SIZE"),
@@ -36,9 +39,9 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                             MachineFlag.text(
                                             "virtualbox-share-folder",
                                             "",
-                                            "A folder to share, as dir:name; it is mounted at /name")
+                                            "Directory to share, as dir:name; it is mounted at /name")
                                     .orVariable("VIRTUALBOX_SHARE_FOLDER"),
-                            MachineFlag.truth("virtualbox-no-share", "Share no folder").orVariable("VIRTUALBOX_NO_SHARE")),
+                            MachineFlag.truth("virtualbox-no-share", "Do not share a directory").orVariable("VIRTUALBOX_NO_SHARE")),
                     Stream.of(
                                     "boot2docker-url",
                                     "import-boot2docker-vm",
@@ -66,13 +69,12 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
                 .forEach(
                         flag -> context.err()
                                 .println(
-                                        "WARNING: --" + flag.name()
-                                                + " is not used: the machine starts from a cloud image, in a network that is chosen for it."));
+                                        "WARNING: --" + flag.name() + " is ignored. The machine boots from a cloud image, and skep selects its network."));
         int cpus = typed.number("virtualbox-cpu-count");
         String image = typed.text("virtualbox-image");
         String share = typed.truth("virtualbox-no-share") ? "" : typed.text("virtualbox-share-folder");
         if (!share.isEmpty() && !share.matches(".+:[^:]+")) {
-            throw MachineError.failed("--virtualbox-share-folder is written as dir:name, such as /home/me/src:src");
+            throw MachineError.failed("--virtualbox-share-folder must have the format dir:name, such as /home/me/src:src");
         }
         machine.put(cpus < 1 ? Runtime.getRuntime().availableProcessors() : cpus, BLOCK, "CPU");
         machine.put(typed.number("virtualbox-memory"), BLOCK, "Memory");
@@ -82,7 +84,7 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
         machine.assignLineage();
     }
 
-    /** Later commands may run in another working directory. */
+    /** Makes the path absolute, because later commands may run in another working directory. */
     private static String absolute(String path) {
         return path.isEmpty() ? "" : Path.of(path).toAbsolutePath().toString();
     }
@@ -92,14 +94,17 @@ record VirtualBoxMapping(MachineContext context) implements DriverMapping {
         return Drivers.named(NAME);
     }
 
-    /** Users of docker-machine resize machines in VirtualBox itself. */
+    /**
+     * Copies the CPU count and memory size into the config, because docker-machine users resize machines in VirtualBox
+     * itself.
+     */
     @Override
     public void refresh(MachineConfig machine, Entries actual) {
         Values.longOf(actual, "cpus").ifPresent(cpus -> machine.put(cpus, BLOCK, "CPU"));
         Values.longOf(actual, "memory").ifPresent(bytes -> machine.put(bytes >> 20, BLOCK, "Memory"));
     }
 
-    /** Scripts expect the host-only address, not the port that is forwarded from loopback. */
+    /** Returns the host-only address, which scripts expect, instead of the port that is forwarded from loopback. */
     @Override
     public Endpoint endpoint(Found host) {
         Endpoint ssh = host.endpoint().orElseThrow();

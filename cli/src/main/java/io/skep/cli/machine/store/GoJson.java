@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * JSON as Go's encoding/json writes it, which scripts compare: {@code < > &} escaped, four spaces a level. Values are maps, lists, texts,
- * numbers, truths and nothing.
+ * Reads JSON, and writes it exactly as Go's encoding/json does, because scripts compare the output: {@code < > &} are
+ * escaped and each level is indented by four spaces. Values are maps, lists, strings, numbers, booleans and null.
  */
 public final class GoJson {
     private static final String INDENT = "    ";
@@ -24,7 +24,10 @@ public final class GoJson {
         this.pretty = pretty;
     }
 
-    /** Reads an object, its names in the order they have; fails with Jackson's exception where the text is none. */
+    /**
+     * Parses a JSON object and preserves the order of its keys. Throws Jackson's exception if the text is not a JSON
+     * object.
+     */
     public static Map<String, @Nullable Object> read(String text) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         Map<?, ?> read = JsonMapper.shared().readValue(text, Map.class);
@@ -32,17 +35,17 @@ public final class GoJson {
         return fields;
     }
 
-    /** On one line, names in alphabetical order, as Go writes a map. */
+    /** Writes the value on one line with sorted keys, as Go writes a map. */
     public static String line(@Nullable Object value) {
         return new GoJson(true, false).write(value);
     }
 
-    /** On several lines, names in alphabetical order. */
+    /** Writes the value indented, with sorted keys. */
     public static String lines(@Nullable Object value) {
         return new GoJson(true, true).write(value);
     }
 
-    /** On several lines, names in the order they have. */
+    /** Writes the value indented, with keys in their existing order. */
     public static String document(@Nullable Object value) {
         return new GoJson(false, true).write(value);
     }

@@ -9,16 +9,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine as its {@code config.json} tells it, ConfigVersion 3 of Docker Machine. The document is kept whole: what skep does not know of
- * is written back as it was read.
+ * A machine's {@code config.json}, in Docker Machine's ConfigVersion 3 format. The whole document is kept, so fields
+ * that skep does not know are written back unchanged.
  *
- * @param name the folder it is in
- * @param document the file's tree; changed through {@link #put} and {@link #replace} alone
+ * @param name the machine's name, which is the name of its directory
+ * @param document the parsed JSON; modify it only through {@link #put} and {@link #replace}
  */
 public record MachineConfig(String name, Map<String, @Nullable Object> document) {
     private static final String LINEAGE = "SkepLineage";
 
-    /** A new machine of a driver, with the options that were asked for. */
+    /** Returns the config of a new machine with the given driver and host options. */
     public static MachineConfig of(
             String name,
             String driver,
@@ -33,17 +33,23 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         return new MachineConfig(name, document);
     }
 
-    /** Which driver made it. */
+    /** Returns the name of the driver that created the machine. */
     public String driverName() {
         return text("DriverName");
     }
 
-    /** The lineage that one of skep's own drivers tagged the host with; empty for all other machines. */
+    /**
+     * Returns the lineage that one of skep's own drivers tagged the host with, or an empty string for all other
+     * machines.
+     */
     public String lineage() {
         return text("Driver", LINEAGE);
     }
 
-    /** Whether one of skep's own drivers created the host, as opposed to a docker-machine driver of the same name. */
+    /**
+     * Returns whether one of skep's own drivers created the host, as opposed to a docker-machine driver of the same
+     * name.
+     */
     public boolean hasLineage() {
         return !lineage().isEmpty();
     }
@@ -53,22 +59,22 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         put(UUID.randomUUID().toString(), "Driver", LINEAGE);
     }
 
-    /** What stands at a place, as text; empty where nothing does. */
+    /** Returns the value at the path as a string, or an empty string if there is none. */
     public String text(String... path) {
         return Objects.toString(value(path), "");
     }
 
-    /** What stands at a place, as a number; 0 where none does. */
+    /** Returns the number at the path, or 0 if there is none. */
     public int number(String... path) {
         return value(path) instanceof Number number ? number.intValue() : 0;
     }
 
-    /** What stands at a place, as a truth; false where none does. */
+    /** Returns the boolean at the path, or false if there is none. */
     public boolean truth(String... path) {
         return value(path) instanceof Boolean truth && truth;
     }
 
-    /** What stands at a place, as texts; none where no list does. */
+    /** Returns the list at the path as strings, or an empty list if there is none. */
     public List<String> list(String... path) {
         List<String> texts = new ArrayList<>();
         if (value(path) instanceof List<?> list) {
@@ -77,7 +83,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         return texts;
     }
 
-    /** What stands at a place. */
+    /** Returns the value at the path, or null if there is none. */
     public @Nullable Object value(String... path) {
         Object value = document;
         for (String name : path) {
@@ -89,7 +95,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         return value;
     }
 
-    /** Writes a whole block in the place of what it was; nothing takes it away. */
+    /** Replaces a top-level block. A null value removes the block. */
     public void replace(String block, @Nullable Object value) {
         if (value == null) {
             document.remove(block);
@@ -98,7 +104,7 @@ public record MachineConfig(String name, Map<String, @Nullable Object> document)
         }
     }
 
-    /** Writes a value at a place whose blocks are there. */
+    /** Sets a field of a top-level block. Does nothing if the block does not exist. */
     public void put(@Nullable Object value, String block, String name) {
         if (document.get(block) instanceof Map<?, ?> fields) {
             Map<String, @Nullable Object> changed = new LinkedHashMap<>();

@@ -7,24 +7,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a {@code config.json} as it was written by any tool, in any place, for one of this store. */
+/** Adapts a {@code config.json} to this store, regardless of which tool wrote it and where. */
 final class MachineConfigMigration {
     private MachineConfigMigration() {}
 
     /**
-     * The document, whose paths lead into this store, also where its folder was copied from elsewhere. One of another version than 3 is
-     * refused.
+     * Returns the document with its paths pointing into this store, even if the machine's directory was copied from
+     * another store. Fails unless the config version is 3.
      */
     static Map<String, @Nullable Object> latest(Map<String, @Nullable Object> document, Path file, MachineStore store) {
         int version = document.get("ConfigVersion") instanceof Number number ? number.intValue() : 0;
         if (version > MachineStore.VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " is of config version " + version
-                    + ", and this version reads up to " + MachineStore.VERSION + ". Please use a newer version.");
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ", but this version of skep supports only up to version " + MachineStore.VERSION + ". Use a newer version of skep.");
         }
         if (version < MachineStore.VERSION) {
-            throw MachineError.failed("Error loading host: " + file + " is of config version " + version
-                    + ". Please run any command of docker-machine 0.16 on it once: that brings it to version "
-                    + MachineStore.VERSION + ".");
+            throw MachineError.failed("Error loading host: " + file + " has config version " + version + ". Run any docker-machine 0.16 command on this machine once to migrate it to version " + MachineStore.VERSION + ".");
         }
         Object written = document.get("Driver") instanceof Map<?, ?> driver ? driver.get("StorePath") : null;
         String here = store.root().toString();

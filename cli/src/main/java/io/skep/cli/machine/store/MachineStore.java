@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * Docker Machine's store: {@code machines/NAME/config.json} and what lies beside it, {@code certs/}. A file is replaced in one go, so that
- * a killed run leaves the old one or the new one.
+ * Docker Machine's store: {@code machines/NAME/} with each machine's {@code config.json} and other files, and {@code
+ * certs/}. Files are replaced atomically, so a killed run leaves either the old or the new version.
  *
- * @param root {@code ~/.docker/machine} where nothing else was asked for; absolute
+ * @param root the absolute path of the store, {@code ~/.docker/machine} by default
  */
 public record MachineStore(Path root) {
 
-    /** The version of {@code config.json} that is read and written. */
+    /** The version of {@code config.json} that skep reads and writes. */
     static final int VERSION = 3;
 
-    /** The names of all machines there are, in alphabetical order. */
+    /** Returns the names of all machines in alphabetical order. */
     public List<String> names() {
         if (!Files.isDirectory(machines())) {
             return List.of();
@@ -42,7 +42,7 @@ public record MachineStore(Path root) {
         }
     }
 
-    /** Whether there is a machine of this name. */
+    /** Returns whether a machine with this name exists. */
     public boolean exists(String name) {
         try {
             return !name.isEmpty() && !name.startsWith(".") && !name.contains("/") && Files.isDirectory(folder(name));
@@ -51,7 +51,7 @@ public record MachineStore(Path root) {
         }
     }
 
-    /** The machine of a name; fails where there is none or its file cannot be read. */
+    /** Loads a machine's config. Fails if the machine does not exist or its file cannot be read. */
     public MachineConfig load(String name) {
         if (!exists(name)) {
             throw MachineError.failed(
@@ -70,20 +70,20 @@ public record MachineStore(Path root) {
         }
     }
 
-    /** Writes a machine's file. */
+    /** Writes a machine's {@code config.json}. */
     public void save(MachineConfig machine) {
         write(folder(machine.name()).resolve("config.json"), GoJson.document(machine.document()));
     }
 
-    /** Writes a file below the store that only its owner may read. */
+    /** Atomically writes a file in the store that only its owner can read. */
     public void write(Path file, String text) {
         makeFolderOf(file);
         AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Only its owner may look into it. */
+    /** Creates the file's parent directory, accessible only to its owner. */
     private void makeFolderOf(Path file) {
-        Path folder = Objects.requireNonNull(file.getParent(), "a file in a folder");
+        Path folder = Objects.requireNonNull(file.getParent(), "the file must have a parent directory");
         try {
             Files.createDirectories(root);
             Files.createDirectories(
@@ -93,7 +93,7 @@ public record MachineStore(Path root) {
         }
     }
 
-    /** Forgets a machine: its folder goes. */
+    /** Deletes a machine's directory from the store. */
     public void remove(String name) {
         try {
             LocalDirectory.remove(folder(name));
@@ -102,22 +102,22 @@ public record MachineStore(Path root) {
         }
     }
 
-    /** Where all machines are. */
+    /** Returns the directory that contains all machines. */
     public Path machines() {
         return root.resolve("machines");
     }
 
-    /** Where a machine's files are. */
+    /** Returns the directory that contains a machine's files. */
     public Path folder(String name) {
         return machines().resolve(name);
     }
 
-    /** Where the certificate authority and the client's certificate are. */
+    /** Returns the directory that contains the certificate authority and the client certificate. */
     public Path certificates() {
         return root.resolve("certs");
     }
 
-    /** The file that is locked while they are made, in a folder that is there by then. */
+    /** Returns the lock file that guards the creation of certificates, after creating its directory. */
     public Path certificatesLock() {
         Path lock = certificates().resolve(".lock");
         makeFolderOf(lock);

@@ -1,4 +1,7 @@
-/** Docker Machine's store: machines and certificates in files, read and written so that both tools understand them. */
+/**
+ * Reads and writes Docker Machine's store of machines and certificates, in a format that both skep and Docker Machine
+ * understand.
+ */
 @NullMarked
 package io.skep.cli.machine.store;
 

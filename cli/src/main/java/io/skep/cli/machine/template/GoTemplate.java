@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A template in Go's language. Values are maps, lists, texts, numbers, truths and nothing (null); everything else is shown by its
- * own {@code toString}. Fails with {@link GoTemplateException}.
+ * A parsed template in Go's text/template language. Values are maps, lists, strings, numbers, booleans and null; any
+ * other value is rendered with its {@code toString}. Parsing and rendering fail with {@link GoTemplateException}.
  */
 public final class GoTemplate {
     private final List<GoTemplateNode> nodes;
@@ -24,17 +24,17 @@ public final class GoTemplate {
         this.exact = exact;
     }
 
-    /** A template of values whose fields may be missing: they are shown as {@code <no value>}. */
+    /** Parses a template that renders a missing field as {@code <no value>}, as Go does for a map. */
     public static GoTemplate ofDocument(String text) {
         return new GoTemplate(new GoTemplateParser(text).nodes(), false);
     }
 
-    /** A template of values that have the fields they have: asking for another is an error. */
+    /** Parses a template that treats a missing field as an error, as Go does for a struct. */
     public static GoTemplate ofRecord(String text) {
         return new GoTemplate(new GoTemplateParser(text).nodes(), true);
     }
 
-    /** The text of the template for a value. */
+    /** Renders the template with the given value as dot. */
     public String text(@Nullable Object dot) {
         Map<String, @Nullable Object> variables = new HashMap<>();
         variables.put("$", dot);

@@ -2,7 +2,10 @@ package io.skep.cli.machine.template;
 
 import java.util.Objects;
 
-/** A template that cannot be read or does not fit the values it is shown with; the message is for people. */
+/**
+ * Thrown when a template cannot be parsed or does not match the data that it is rendered with. The message is meant for
+ * the user.
+ */
 public final class GoTemplateException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The functions of templates: Go's own and docker's. */
+/** The functions that templates can call: Go's built-in functions and those that Docker adds. */
 final class GoTemplateFunctions {
     private static final Set<String> NAMES = Set.of(
             "and",
@@ -47,7 +47,7 @@ final class GoTemplateFunctions {
         return NAMES.contains(name);
     }
 
-    /** Whether Go takes a value for true: it is there and not empty. */
+    /** Returns whether Go treats the value as true, meaning that it is not null, false, zero or empty. */
     static boolean truth(@Nullable Object value) {
         return switch (value) {
             case null -> false;
@@ -107,7 +107,7 @@ final class GoTemplateFunctions {
         return given.get(place);
     }
 
-    /** The first argument that settles it, else the last. */
+    /** Returns the first argument whose truth value equals {@code target}, or else the last argument. */
     private static @Nullable Object firstOr(List<@Nullable Object> given, boolean settles) {
         for (Object each : given) {
             if (truth(each) == settles) {
@@ -169,7 +169,7 @@ final class GoTemplateFunctions {
         return value;
     }
 
-    /** {@code printf} with the verbs {@code %v %s %d %q %t %f} and widths. */
+    /** Implements {@code printf} with the verbs {@code %v %s %d %q %t %f} and widths. */
     private static String formatted(List<@Nullable Object> given) {
         List<@Nullable Object> left = new ArrayList<>(given);
         String format = GoValueFormat.of(left.isEmpty() ? "" : left.removeFirst());

@@ -4,7 +4,9 @@ import io.skep.cli.machine.template.GoTemplateToken.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a template into its words; white space beside {@code {{-} and {@code -}}} goes, and comments do. */
+/**
+ * Splits a template into tokens. Drops comments, and whitespace next to the trim markers {@code {{-} and {@code -}}}.
+ */
 final class GoTemplateLexer {
     private static final String OPEN = "{{";
     private static final String CLOSE = "}}";
@@ -69,7 +71,7 @@ final class GoTemplateLexer {
         tokens.add(new GoTemplateToken(Kind.CLOSE, CLOSE));
     }
 
-    /** Passes over the end of the action where it stands here. */
+    /** Consumes the closing delimiter if it is at the current position, and returns whether it was. */
     private boolean closes() {
         int end = place;
         if (text.startsWith(" -" + CLOSE, end)) {

@@ -3,46 +3,51 @@ package io.skep.cli.machine.template;
 import java.util.List;
 import java.util.Optional;
 
-/** A piece of a parsed template. */
+/** A node in the syntax tree of a template. */
 sealed interface GoTemplateNode {
 
-    /** Shown as it stands. */
+    /** Literal text, which is rendered unchanged. */
     record Text(String text) implements GoTemplateNode {}
 
-    /** Shows what a pipeline gives, or only keeps it where it declares a variable. */
+    /** Renders the result of a pipeline, or only assigns it if the pipeline declares a variable. */
     record Show(Pipeline pipeline) implements GoTemplateNode {}
 
-    /** {@code if} and {@code with}, which makes what was asked about the dot. */
+    /**
+     * An {@code if} or {@code with} action.
+     *
+     * @param moves true for {@code with}, which sets dot to the pipeline's result
+     */
     record Branch(boolean moves, Pipeline pipeline, List<GoTemplateNode> then, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
 
-    /** {@code range}: the body for each element, {@code otherwise} where there is none. */
+    /** A {@code range} action. Renders the body for each element, or {@code otherwise} if there are no elements. */
     record Loop(Pipeline pipeline, List<GoTemplateNode> body, List<GoTemplateNode> otherwise) implements GoTemplateNode {}
 
     /**
-     * Commands, each given the result of the one before as its last argument.
+     * A sequence of commands, each of which receives the previous result as its last argument.
      *
-     * @param variables declared or, with {@code range}, given the index and the element; without the dollar sign
+     * @param variables the declared variables, including the dollar sign; {@code range} assigns the index and the
+     *     element to them
      */
     record Pipeline(List<String> variables, List<Command> commands) {}
 
-    /** An operand alone, or a function and its arguments. */
+    /** A single operand, or a function with its arguments. */
     record Command(List<Operand> words) {}
 
-    /** What stands for a value. */
+    /** An expression that evaluates to a value. */
     sealed interface Operand {
-        /** A text, number, truth or nothing. */
+        /** A string, number, boolean or nil constant. */
         record Literal(Optional<Object> value) implements Operand {}
 
-        /** Fields of the dot; none means the dot itself. */
+        /** A chain of fields of dot. An empty chain means dot itself. */
         record Field(List<String> names) implements Operand {}
 
-        /** A variable, and fields of it. */
+        /** A variable, followed by an optional chain of fields. */
         record Variable(String name, List<String> names) implements Operand {}
 
         /** The name of a function. */
         record Function(String name) implements Operand {}
 
-        /** A pipeline in parentheses, and fields of its result. */
+        /** A pipeline in parentheses, followed by an optional chain of fields. */
         record Nested(Pipeline pipeline, List<String> names) implements Operand {}
     }
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes pieces of a template out of its words. */
+/** Parses the tokens of a template into a syntax tree. */
 final class GoTemplateParser {
     private final List<GoTemplateToken> tokens;
     private int place;
@@ -26,7 +26,9 @@ final class GoTemplateParser {
         return nodes;
     }
 
-    /** Up to an {@code end} or {@code else}, which are left where they are, or the end of the text. */
+    /**
+     * Parses nodes up to the next {@code end} or {@code else}, which it does not consume, or to the end of the text.
+     */
     private List<GoTemplateNode> body() {
         List<GoTemplateNode> nodes = new ArrayList<>();
         while (true) {
@@ -61,7 +63,7 @@ final class GoTemplateParser {
         return new GoTemplateNode.Branch(moves, pipeline, then, otherwise(moves));
     }
 
-    /** What stands between {@code else} and {@code end}, both passed over. */
+    /** Parses the optional {@code else} part and consumes the closing {@code end}. */
     private List<GoTemplateNode> otherwise(boolean moves) {
         List<GoTemplateNode> otherwise = List.of();
         if (peek().is(Kind.WORD, "else")) {
@@ -172,7 +174,7 @@ final class GoTemplateParser {
         }
     }
 
-    /** Fields directly behind. */
+    /** Parses the chain of fields that directly follows an operand. */
     private List<String> fields() {
         List<String> names = new ArrayList<>();
         while (peek().kind() == Kind.FIELD) {

@@ -1,31 +1,31 @@
 package io.skep.cli.machine.template;
 
 /**
- * A word of a template.
+ * A token of a template.
  *
- * @param text a text without its quotes, everything else as written
+ * @param text the content of a string without its quotes, or the source text of any other token
  */
 record GoTemplateToken(Kind kind, String text) {
 
-    /** What a token is. */
+    /** The type of a token. */
     enum Kind {
-        /** Outside of braces. */
+        /** Literal text outside the braces. */
         TEXT,
-        /** The end of an action. */
+        /** The closing delimiter of an action. */
         CLOSE,
-        /** A quoted text. */
+        /** A quoted string. */
         STRING,
         NUMBER,
-        /** {@code .Name}, directly behind what it is a field of where {@link GoTemplateToken#text} says so. */
+        /** A field access such as {@code .Name}. {@link GoTemplateToken#text} is the name without the dot. */
         FIELD,
         /** A lone dot. */
         DOT,
-        /** With its dollar sign. */
+        /** A variable name, including the dollar sign. */
         VARIABLE,
         WORD,
-        /** {@code | ( ) , := =} */
+        /** One of {@code | ( ) , := =}. */
         SIGN,
-        /** White space within an action. */
+        /** Whitespace within an action. */
         SPACE,
         END
     }

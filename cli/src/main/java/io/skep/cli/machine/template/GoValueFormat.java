@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Values as Go's {@code fmt} shows them with {@code %v}. */
+/** Formats values as Go's {@code fmt} package does with {@code %v}. */
 final class GoValueFormat {
-    /** Go writes numbers of more digits with an exponent. */
+    /** Go formats numbers of this magnitude and above with an exponent. */
     private static final BigDecimal LARGE = new BigDecimal("1e21");
 
     private GoValueFormat() {}

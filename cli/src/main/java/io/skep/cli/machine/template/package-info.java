@@ -1,6 +1,7 @@
 /**
- * Go's template language, as {@code docker-machine inspect -f} and {@code ls --format} take it: text with actions in double
- * braces. Follows the documentation of Go's package text/template; templates within templates are left out.
+ * Implements Go's template language for {@code docker-machine inspect -f} and {@code ls --format}: text with actions in
+ * double braces. Follows the documentation of Go's text/template package. Nested template definitions are not
+ * supported.
  */
 @NullMarked
 package io.skep.cli.machine.template;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A mapping and a plain {@link Driver} are all that a machine needs. */
+/** Tests that a mapping and a plain {@link Driver} are enough to manage a machine. */
 class MachineLifecycleTest {
     @TempDir
     private Path store;

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How ssh, scp, rsync and sshfs are told which machine is which. */
+/** Tests the arguments that connect ssh, scp, rsync and sshfs to a machine. */
 class SshArgumentsTest {
     @TempDir
     private Path store;
 
     @Test
-    void a_machine_that_has_another_address_since_is_known_by_its_key() throws Exception {
+    void keeps_the_host_key_when_the_address_changes() throws Exception {
         Path known = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
 
         assertThat(SshArguments.options(List.of(words("web", "10.0.0.2"))))
@@ -35,7 +35,7 @@ class SshArgumentsTest {
     }
 
     @Test
-    void between_two_machines_the_keys_of_both_count() throws Exception {
+    void uses_the_host_keys_of_both_machines_in_a_copy() throws Exception {
         Path web = known("web", "10.0.0.1 ssh-ed25519 AAAA\n");
         Path other = known("other", "10.0.0.2 ssh-ed25519 BBBB\n");
         List<SshArguments> both = List.of(words("web", "10.0.0.1"), words("other", "10.0.0.2"));
@@ -44,12 +44,12 @@ class SshArgumentsTest {
 
         Files.delete(other);
         assertThat(SshArguments.options(both))
-                .as("what is learned belongs to the other")
+                .as("a new host key is written to the file of the machine that has none")
                 .contains("StrictHostKeyChecking=accept-new", "UserKnownHostsFile=\"" + other + "\" \"" + web + "\"");
     }
 
     @Test
-    void scp_takes_folders_and_rsync_what_differs() throws Exception {
+    void builds_recursive_scp_and_rsync_commands() throws Exception {
         String way = way("web");
         MachineInvocation whole = call(new MachineScpCommand(), "-r", "-q");
         assertThat(String.join(" ", MachineScpCommand.whole(whole, path("web:/srv"), path("here"))))
@@ -57,7 +57,7 @@ class SshArgumentsTest {
 
         MachineInvocation delta = call(new MachineScpCommand(), "-d", "-r");
         assertThat(MachineScpCommand.delta(delta, path("here"), path("ann@web:/srv")))
-                .as("rsync takes the outer quotes off")
+                .as("rsync strips the outer quotes")
                 .containsExactly(
                         "rsync",
                         "--progress",
@@ -69,13 +69,13 @@ class SshArgumentsTest {
     }
 
     @Test
-    void sshfs_is_told_the_same() throws Exception {
+    void passes_the_same_options_to_sshfs() throws Exception {
         String way = way("web");
         assertThat(String.join(" ", MachineMountCommand.mounting(path("web:/srv"), "/mnt")))
                 .isEqualTo("sshfs " + way + " root@10.0.0.1:/srv /mnt");
     }
 
-    /** Records a machine, and gives what every program must be told of it. */
+    /** Stores a machine and returns the SSH options that every program must receive for it. */
     private String way(String name) throws IOException, MachineUsageException {
         call(new MachineSshCommand()).store().save(machine(name, "10.0.0.1"));
         return "-F /dev/null -o LogLevel=ERROR -o PasswordAuthentication=no -o Port=22 -o IdentityFile=\"/keys/" + name

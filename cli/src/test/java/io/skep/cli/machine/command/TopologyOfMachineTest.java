@@ -23,13 +23,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a machine's options mean as a topology, which skep then applies. */
+/** Tests the topology that skep generates from a machine's {@code create} flags. */
 class TopologyOfMachineTest {
     @TempDir
     private Path store;
 
     @Test
-    void every_option_of_create_has_its_place() throws MachineUsageException {
+    void maps_every_create_flag_to_the_topology() throws MachineUsageException {
         assertThat(topology(
                         "--engine-opt", "graph=/opt/docker",
                         "--engine-opt", "log-driver=syslog",
@@ -118,17 +118,17 @@ class TopologyOfMachineTest {
     }
 
     @Test
-    void what_no_engine_of_today_starts_with_is_refused() {
+    void rejects_removed_and_reserved_engine_options() {
         assertThatThrownBy(() -> topology("--engine-opt", "cluster-store=consul://c:8500"))
                 .isInstanceOf(MachineError.class)
-                .hasMessageContaining("engines since 23.0 do not start with cluster-store");
+                .hasMessageContaining("Docker Engine 23.0 and later does not start with cluster-store");
         assertThatThrownBy(() -> topology("--engine-opt", "tlsverify"))
                 .isInstanceOf(MachineError.class)
-                .hasMessageContaining("is looked after already");
+                .hasMessageContaining("skep manages the engine's listen address and TLS certificates");
     }
 
     @Test
-    void a_legacy_swarm_may_be_experimental_and_its_address_is_not_used_as_it_never_was() throws MachineUsageException {
+    void honors_swarm_experimental_and_ignores_swarm_addr_like_docker_machine() throws MachineUsageException {
         assertThat(topology(
                         "--swarm",
                         "--swarm-discovery=nodes://10.0.0.5:2376",
@@ -139,7 +139,7 @@ class TopologyOfMachineTest {
     }
 
     @Test
-    void a_part_in_a_legacy_swarm_is_one_of_the_host() throws MachineUsageException {
+    void maps_legacy_swarm_flags_to_a_block_of_the_host() throws MachineUsageException {
         assertThat(topology(
                         "--swarm",
                         "--swarm-master",
@@ -175,7 +175,7 @@ class TopologyOfMachineTest {
     }
 
     @Test
-    void flags_that_dockerd_spells_otherwise_in_its_file_are_spelled_so() throws MachineUsageException {
+    void converts_dockerd_flags_to_their_daemon_json_form() throws MachineUsageException {
         String text = topology(
                 "--engine-opt", "label=zone=a",
                 "--engine-opt", "default-ulimit=nofile=1024:2048",

@@ -64,7 +64,7 @@ class GoTemplateTest {
                 "{{upper .Name}} ~ M1",
                 "{{join .Labels \",\"}} ~ a=b,c<d",
             })
-    void a_template_shows_what_go_shows(String template, String text) {
+    void renders_the_same_output_as_go(String template, String text) {
         assertThat(GoTemplate.ofDocument(template).text(MACHINE)).isEqualTo(text);
     }
 
@@ -83,21 +83,21 @@ class GoTemplateTest {
                 "{{range .Name}}{{end}} ~ range can't iterate over m1",
                 "{{index .Labels 7}} ~ index out of range: 7",
             })
-    void what_is_wrong_with_a_template_is_said(String template, String error) {
+    void reports_template_errors(String template, String error) {
         assertThatThrownBy(() -> GoTemplate.ofDocument(template.strip()).text(MACHINE))
                 .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining(error.strip());
     }
 
     @Test
-    void a_record_has_no_fields_but_its_own() {
+    void strict_mode_rejects_a_missing_field() {
         assertThatThrownBy(() -> GoTemplate.ofRecord("{{.Missing}}").text(MACHINE))
                 .isInstanceOf(GoTemplateException.class)
                 .hasMessageContaining("can't evaluate field Missing");
     }
 
     @Test
-    void pretty_json_has_four_spaces_a_level_and_empty_lists_on_one_line() {
+    void prettyjson_indents_by_four_spaces_and_keeps_empty_lists_on_one_line() {
         assertThat(GoTemplate.ofDocument("{{prettyjson .}}").text(Map.of("b", List.of(1), "a", List.of())))
                 .isEqualTo("{\n    \"a\": [],\n    \"b\": [\n        1\n    ]\n}");
     }

@@ -1,4 +1,4 @@
-/** What templates show, as Go shows it. */
+/** Tests that templates render the same output as in Go. */
 @NullMarked
 package io.skep.cli.machine.template;
 
