@@ -1,4 +1,7 @@
-/** The kernel: files, values, differences, order, journal and state. Knows no SSH, no cloud and no Docker words. */
+/**
+ * The core of skep: configuration files, values, diffs, step ordering, the journal and the state. It has no knowledge
+ * of SSH, cloud providers or Docker.
+ */
 @NullMarked
 package io.skep.plans;
 

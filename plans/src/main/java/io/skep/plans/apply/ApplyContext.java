@@ -10,30 +10,46 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The world one may change: what steps get while a plan is applied. Safe for use by several threads at once. */
+/**
+ * The context in which a step runs during an apply. Unlike a {@link ReadContext}, it allows changes to hosts.
+ * Thread-safe.
+ */
 public interface ApplyContext extends ReadContext {
 
-    /** A host to act on, by the address of kind {@code host}; waits for a host that is still booting. */
+    /**
+     * Returns a connection for changing a host, given its address of kind {@code host}. Waits if the host is still
+     * booting.
+     */
     Connection connect(Address host) throws RemoteException, InterruptedException;
 
-    /** The same entries with every later and secret value replaced by what it is now. */
+    /** Returns the entries with every deferred value resolved and every sensitive value revealed. */
     Entries resolve(Entries entries);
 
-    /** The same entries with every later value replaced by what it is now; secrets stay secrets. */
+    /** Returns the entries with every deferred value resolved. Sensitive values stay sensitive. */
     Entries known(Entries entries);
 
-    /** A secret that was given in a variable of the environment, without the blanks around it; empty where none was. It is shown nowhere after this. */
+    /**
+     * Returns the secret in an environment variable without surrounding whitespace, or empty if there is none. The
+     * secret is redacted from all later output.
+     */
     default Optional<String> secret(String variable) {
         return Optional.empty();
     }
 
-    /** An id of the running step that is the same when it is run again after a crash; for detached commands. */
+    /**
+     * Returns an ID for the running step, for use with detached commands. The ID stays the same when the step is
+     * resumed after a crash.
+     */
     String stepId();
 
-    /** Tells the user a line of what happens; must hold no secret. */
+    /** Reports a line of progress to the user. The line must not contain secrets. */
     void say(String line);
 
-    /** Waits, or ends early with an exception when the run is broken off. */
+    /**
+     * Sleeps for the given duration.
+     *
+     * @throws InterruptedException if the run is interrupted
+     */
     void pause(Duration duration) throws InterruptedException;
 
     /** Starts a series of attempts on this run's clock. */

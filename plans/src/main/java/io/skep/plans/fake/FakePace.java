@@ -4,7 +4,7 @@ import io.skep.plans.apply.Pace;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time that goes on only when somebody waits, and then at once. */
+/** A simulated clock. Time advances only when a caller pauses, and a pause returns immediately. */
 public final class FakePace implements Pace {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -85,7 +85,9 @@ public final class JdkHttpTransport implements HttpTransport {
         return client;
     }
 
-    /** A redirect could send credentials to another server. */
+    /**
+     * Returns a client builder that follows no redirects, because a redirect could send credentials to another server.
+     */
     private static HttpClient.Builder apiClient(Duration connectTimeout) {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
@@ -106,7 +108,7 @@ public final class JdkHttpTransport implements HttpTransport {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException unreadable) {
-            throw new UserError("The certificates of " + file + " cannot be read: " + unreadable.getMessage());
+            throw new UserError("Cannot read the CA certificates in " + file + ": " + unreadable.getMessage());
         }
     }
 }

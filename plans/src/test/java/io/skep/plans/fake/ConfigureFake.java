@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value;
 import io.skep.plans.text.value.Value.Entries;
 import java.nio.charset.StandardCharsets;
 
-/** Sets everything that can be changed; null takes a value off. */
+/** Sets every updatable attribute of a fake object. A null value removes the attribute. */
 record ConfigureFake(Address address, Address target, String called, Entries spec) implements Step {
 
     @Override

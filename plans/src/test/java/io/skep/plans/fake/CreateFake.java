@@ -9,7 +9,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.nio.charset.StandardCharsets;
 
-/** Makes a thing of the size asked for; nothing else is set yet. */
+/** Creates a fake object with the configured size and no other attributes. */
 record CreateFake(Address address, Address target, Entries spec) implements Step {
 
     @Override

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The way to the fleet. It keeps uploaded files and remembers detached commands. */
+/** A connection to the {@link FakeFleet}. It stores uploaded files and the results of detached commands. */
 final class FakeConnection implements Connection {
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
@@ -46,7 +46,7 @@ final class FakeConnection implements Connection {
     @Override
     public CommandResult look(Command command) throws RemoteException, InterruptedException {
         if (command.changes()) {
-            throw new IllegalArgumentException("not a reading command: " + command);
+            throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return run(command);
     }
@@ -100,7 +100,7 @@ final class FakeConnection implements Connection {
         throw new RemoteException("fleet: there is no socket " + socketPath, false);
     }
 
-    /** Everything in the fleet. */
+    /** Returns all objects in the fleet. */
     List<FakeFleet.Thing> things() {
         return fleet.things();
     }

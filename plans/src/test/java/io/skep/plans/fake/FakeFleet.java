@@ -22,14 +22,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The fleet: objects that have an owner, an address and values, and remember everything that was done to them. Its language is
- * {@code make|dress|strip|remove|show ADDRESS OWNER}, with values as input. Safe for any thread.
+ * An in-memory fleet of objects, each with an owner, an address and values. It records every change. It accepts the
+ * commands {@code make|dress|strip|remove|show ADDRESS OWNER} (create, configure, reset, delete and read), with values
+ * as input. Thread-safe.
  */
 public final class FakeFleet implements Hosts {
-    /** The one host through which the fleet is reached. */
+    /** The only host, through which the fleet is reached. */
     public static final Address HOST = Address.of("host", "fleet");
 
-    /** The owner of what may be taken up. */
+    /** The owner of unowned objects, which can be imported. */
     public static final String NOBODY = "nobody";
 
     private final StoredJson form = new StoredJson(new SecretDigest("fake"), new ResourceTypes(List.of()));
@@ -44,7 +45,7 @@ public final class FakeFleet implements Hosts {
     private Optional<Error> broken = Optional.empty();
     private int made;
 
-    /** One object. */
+    /** An object in the fleet. */
     public record Thing(String id, String owner, String address, Entries values) {
         Thing with(Entries changed) {
             return new Thing(id, owner, address, changed);
@@ -64,53 +65,53 @@ public final class FakeFleet implements Hosts {
         return new FakeConnection(this);
     }
 
-    /** Everything that is there, in the order in which it was made. */
+    /** Returns all objects in creation order. */
     public synchronized List<Thing> things() {
         return List.copyOf(things);
     }
 
-    /** Every change so far, as {@code make ADDRESS}. */
+    /** Returns every change so far, in the form {@code make ADDRESS}. */
     public synchronized List<String> acts() {
         return List.copyOf(acts);
     }
 
-    /** Somebody else makes an object. */
+    /** Creates an object that belongs to another owner. */
     public synchronized void intrude(String address, Entries values) {
         things.add(new Thing("foreign", "somebody", address, values));
     }
 
-    /** Something that nobody owns is there. */
+    /** Creates an object that has no owner. */
     public synchronized void find(String id, String address, Entries values) {
         things.add(new Thing(id, NOBODY, address, values));
     }
 
-    /** Somebody else changes an object of ours. */
+    /** Changes an attribute of an object outside skep. */
     public synchronized void meddle(String address, String attribute, Value value) {
         things.replaceAll(
                 thing -> thing.address.equals(address) ? thing.with(thing.values.with(attribute, value)) : thing);
     }
 
-    /** Somebody else removes an object. */
+    /** Deletes an object outside skep. */
     public synchronized void lose(String address) {
         things.removeIf(thing -> thing.address.equals(address));
     }
 
-    /** The next {@code times} acts of this text fail before anything is done. */
+    /** Makes the next {@code times} attempts of an operation fail without effect. */
     public synchronized void fail(String act, int times) {
         failures.put(act, times);
     }
 
-    /** The next {@code times} acts of this text are done, and then the connection is lost. */
+    /** Makes the next {@code times} attempts of an operation take effect and then lose the connection. */
     public synchronized void loseAnswer(String act, int times) {
         lostAnswers.put(act, times);
     }
 
-    /** The next {@code times} acts of this text go on for longer than anybody waits. */
+    /** Makes the next {@code times} attempts of an operation time out while still running. */
     public synchronized void outlast(String act, int times) {
         outlasting.put(act, times);
     }
 
-    /** The ids under which things were made, {@code ADDRESS ID}, as often as it was tried. */
+    /** Returns {@code ADDRESS STEP_ID} for every attempt to create an object. */
     public synchronized List<String> stepIds() {
         return List.copyOf(stepIds);
     }
@@ -119,12 +120,15 @@ public final class FakeFleet implements Hosts {
         stepIds.add(address + " " + stepId);
     }
 
-    /** The next act of this text waits until it is interrupted; {@code reached} counts down when it begins to. */
+    /**
+     * Makes the next attempt of an operation block until it is interrupted. Counts down {@code reached} when it starts
+     * blocking.
+     */
     public synchronized void hang(String act, CountDownLatch reached) {
         hanging.put(act, reached);
     }
 
-    /** Waits where an act is to hang. */
+    /** Blocks if the command is set to hang. */
     void hang(List<String> words) throws InterruptedException {
         CountDownLatch reached;
         synchronized (this) {
@@ -136,12 +140,12 @@ public final class FakeFleet implements Hosts {
         }
     }
 
-    /** From now on every look dies of this. */
+    /** Makes every later read throw this error. */
     public synchronized void breakLooks(Error error) {
         broken = Optional.of(error);
     }
 
-    /** From now on this address cannot be reached, or can be again. */
+    /** Sets whether an address is reachable. */
     public synchronized void reachable(String address, boolean can) {
         if (can) {
             unreachable.remove(address);
@@ -191,12 +195,12 @@ public final class FakeFleet implements Hosts {
                 found.ifPresent(thing -> things.replaceAll(each ->
                         each.equals(thing) ? thing.with(Entries.NONE.with("size", thing.values.get("size"))) : each));
             case "remove" -> found.ifPresent(things::remove);
-            default -> throw new IllegalArgumentException("the fleet knows no " + verb);
+            default -> throw new IllegalArgumentException("unknown fleet command: " + verb);
         }
         return found.map(Thing::id).orElse("");
     }
 
-    /** Null takes a value off; maps are changed key by key. */
+    /** Merges the input into existing values. Null removes a value, and maps are merged key by key. */
     private static Entries worn(Entries old, Entries input) {
         Entries worn = old;
         for (Map.Entry<String, Value> each : input.entries().entrySet()) {

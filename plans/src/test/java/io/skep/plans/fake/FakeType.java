@@ -27,9 +27,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A kind of thing in the fleet. Its {@code size} can only be chosen when it is made; {@code labels} are shared with others; the order of
- * {@code members} means nothing; {@code name} is what the fleet calls it, so that two of other names can be at once; what nobody owns can be
- * taken up; {@code on} is the place it occupies while it is changed. It is made and removed in two steps each.
+ * A resource type for objects in the {@link FakeFleet}. Creation and deletion take two steps each, and unowned objects
+ * can be imported.
+ *
+ * <ul>
+ * <li>{@code size} can only be set at creation.
+ * <li>{@code labels} are shared with other writers.
+ * <li>{@code members} is unordered.
+ * <li>{@code name} identifies the object in the fleet, so objects with different names can coexist.
+ * <li>{@code on} is the target that the object occupies while it changes.
+ * </ul>
  */
 public record FakeType(String kind) implements ResourceType {
 
@@ -85,7 +92,7 @@ public record FakeType(String kind) implements ResourceType {
                     case Observed.Present(Entries values, Entries found) ->
                         found.get("id").equals(Values.text(id))
                                 ? new Observed.Present(values, found)
-                                : new Observed.Foreign("another one bears its name");
+                                : new Observed.Foreign("another object has its name");
                     case Observed other -> other;
                 });
     }
@@ -104,7 +111,7 @@ public record FakeType(String kind) implements ResourceType {
                 : Optional.empty();
     }
 
-    /** What the fleet calls it. */
+    /** Returns the name of the object in the fleet. */
     static String called(Address address, Entries spec) {
         return Values.textOf(spec, "name").orElse(address.toString());
     }
@@ -142,7 +149,7 @@ public record FakeType(String kind) implements ResourceType {
         };
     }
 
-    /** What is {@code from} the address of another thing follows its changes. */
+    /** An object whose {@code from} is the address of another object is updated when that object changes. */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
         Value address = Values.text(need.address().toString());
@@ -151,7 +158,7 @@ public record FakeType(String kind) implements ResourceType {
                 : List.of(new Difference("from", address, Values.text(need.address() + ", changed"), false));
     }
 
-    /** What is {@code shy} and from something strips before that is changed. */
+    /** An object with the color {@code shy} is reset before the object named by its {@code from} changes. */
     @Override
     public List<Step> before(Change.Update change, Change need, PlanContext planned) {
         Address address = change.address();

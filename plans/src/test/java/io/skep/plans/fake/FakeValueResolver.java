@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** A language of two words: {@code secret NAME} and {@code output ADDRESS NAME}. */
+/** Resolves a minimal language with two expressions: {@code secret NAME} and {@code output ADDRESS NAME}. */
 public record FakeValueResolver(Map<String, String> secrets) implements ValueResolver {
 
-    /** A secret of this name. */
+    /** Returns the secret with this name. */
     public Secret secret(String name) {
         return new Secret(new Text(content(name)), new Source("secret " + name, Entries.NONE));
     }
 
-    /** An output of a resource. */
+    /** Returns a deferred reference to a resource's output. */
     public static Later output(String resource, String name) {
         return new Later(
                 new Source("output " + resource + " " + name, Entries.NONE),

@@ -7,7 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Removes a thing. */
+/** Deletes a fake object. */
 record RemoveFake(Address address, Address target, String called) implements Step {
 
     @Override

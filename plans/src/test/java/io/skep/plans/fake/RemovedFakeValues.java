@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What an update takes off. */
+/** Marks the values that an update removes. */
 final class RemovedFakeValues {
     private static final Pattern KEY = Pattern.compile("(\\w+)\\[\"(.*)\"]");
 
     private RemovedFakeValues() {}
 
-    /** What is wanted, with null for everything that is no longer. */
+    /** Returns the desired values, with null for each value that the update removes. */
     static Entries by(Change.Update update) {
         TreeMap<String, Value> dressed = new TreeMap<>(update.after().entries());
         for (Difference difference : update.differences()) {

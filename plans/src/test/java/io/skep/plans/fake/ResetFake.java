@@ -7,7 +7,7 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Takes everything off that was set. */
+/** Removes every attribute of a fake object except its size. */
 record ResetFake(Address address, Address target, String called) implements Step {
 
     @Override

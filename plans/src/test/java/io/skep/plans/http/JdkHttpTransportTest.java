@@ -69,7 +69,7 @@ class JdkHttpTransportTest {
     }
 
     @Test
-    void a_cloud_with_an_authority_of_its_own_is_believed_only_by_its_file() throws Exception {
+    void trusts_a_private_ca_only_when_given_its_file() throws Exception {
         HttpsServer server = server();
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create(
@@ -86,12 +86,12 @@ class JdkHttpTransportTest {
     }
 
     @Test
-    void a_file_of_authorities_that_is_not_there_is_told() {
+    void reports_a_missing_ca_file() {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create("https://127.0.0.1:1")).build();
         assertThatThrownBy(() -> JdkHttpTransport.forCloud(Optional.of("/nowhere/ca.pem"))
                         .send(request))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("certificates of /nowhere/ca.pem");
+                .hasMessageContaining("CA certificates in /nowhere/ca.pem");
     }
 }

@@ -10,27 +10,27 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * What is to be said of hosts that were looked at. Pure.
+ * Evaluates host inspections and returns findings. Performs no I/O.
  *
- * @param written pools and subnets that somebody chose for overlays
- * @param usual whether overlays get addresses of the pool that swarms choose by themselves as well; an overlap with it is a warning
+ * @param written the address pools and subnets configured for overlay networks
+ * @param usual whether overlay networks also use Swarm's default address pool; an overlap with that pool is only a
+ *     warning
  */
 public record HostChecks(List<String> written, boolean usual) {
 
-    /** What a swarm cuts overlays from where nobody chose: the engine's default. */
+    /** The engine's default address pool for overlay networks. */
     private static final String USUAL = "10.0.0.0/8";
 
     private static final Duration MUCH_SKEW = Duration.ofMinutes(30);
     private static final Duration SOME_SKEW = Duration.ofSeconds(5);
     private static final String SET_CLOCK =
-            "Certificates of the swarm would not be valid yet or any more: set the clock,"
-                    + " and keep it with NTP (timedatectl set-ntp true)";
+            "Swarm certificates would appear expired or not yet valid. Set the clock" + " and keep it synchronized with NTP (`timedatectl set-ntp true`)";
 
     /**
-     * The rules of a topology.
+     * Creates the checks for a topology.
      *
-     * @param pools of its swarm, where it names any
-     * @param subnets of its networks: those without one are cut from the pools
+     * @param pools the swarm's address pools, if any are configured
+     * @param subnets the configured subnets of its networks; other networks are allocated from the pools
      */
     public static HostChecks of(List<String> pools, List<String> subnets) {
         List<String> written = new ArrayList<>(pools);
@@ -38,7 +38,7 @@ public record HostChecks(List<String> written, boolean usual) {
         return new HostChecks(List.copyOf(written), pools.isEmpty());
     }
 
-    /** What a swarm cannot be built on at all. */
+    /** Returns the problems that prevent a host from running in a swarm. */
     public List<Finding> grave(String host, HostInspection sight) {
         List<Finding> found = new ArrayList<>(DiskChecks.grave(host, sight));
         if (sight.skew().abs().compareTo(MUCH_SKEW) > 0) {
@@ -48,7 +48,7 @@ public record HostChecks(List<String> written, boolean usual) {
         return found;
     }
 
-    /** All that can be said of one host. */
+    /** Returns all errors and warnings for one host. */
     public List<Finding> of(String host, HostInspection sight) {
         List<Finding> found = new ArrayList<>(grave(host, sight));
         found.addAll(DiskChecks.lesser(host, sight));
@@ -65,32 +65,31 @@ public record HostChecks(List<String> written, boolean usual) {
                     true,
                     "swarm",
                     host,
-                    "its engine says of its swarm: " + (sight.swarm() + " " + sight.trouble()).strip(),
+                    "the engine reports this swarm status: " + (sight.swarm() + " " + sight.trouble()).strip(),
                     sight.swarm().equals("locked")
-                            ? "Unlock it (docker swarm unlock), or let apply do it with autolock = true"
-                            : "apply makes it leave and join again where it is a node of the topology"));
+                            ? "Run `docker swarm unlock`, or set autolock = true so that `skep apply` unlocks it"
+                            : "If the host is a node of the topology, `skep apply` makes it leave and rejoin the swarm"));
         }
         if (!sight.missing().isEmpty()) {
             found.add(new Finding(
                     false,
                     "kernel",
                     host,
-                    "its kernel (" + sight.kernel() + ") lacks " + String.join(", ", sight.missing()),
-                    "Without vxlan there are no overlays, without ip_vs no virtual addresses and no routing mesh: install the"
-                            + " modules of this kernel, or use endpoint_mode = \"dnsrr\" and mode = \"host\""));
+                    "the kernel (" + sight.kernel() + ") is missing " + String.join(", ", sight.missing()),
+                    "Overlay networks require vxlan. Virtual IPs and the routing mesh require ip_vs. Install the" + " modules for this kernel, or use endpoint_mode = \"dnsrr\" and mode = \"host\""));
         }
         if (!sight.resolves()) {
             found.add(new Finding(
                     false,
                     "dns",
                     host,
-                    "it does not find registry-1.docker.io",
-                    "Mend /etc/resolv.conf, or preload images and use a registry it finds"));
+                    "the host cannot resolve registry-1.docker.io",
+                    "Fix /etc/resolv.conf, or preload images and use a registry that the host can resolve"));
         }
         return found;
     }
 
-    /** What can only be said of all together. */
+    /** Returns the findings that come from comparing hosts with each other. */
     public List<Finding> ofAll(SortedMap<String, HostInspection> sights) {
         List<Finding> found = new ArrayList<>();
         TreeSet<String> engines = new TreeSet<>();
@@ -108,22 +107,21 @@ public record HostChecks(List<String> written, boolean usual) {
                     false,
                     "engine",
                     "",
-                    "the engines are of several versions: " + String.join(", ", engines),
-                    "Set one version in the engine blocks and apply"));
+                    "the engines run different versions: " + String.join(", ", engines),
+                    "Set the same version in all engine blocks and run `skep apply`"));
         }
         if (mtus.size() > 1) {
             found.add(new Finding(
                     false,
                     "mtu",
                     "",
-                    "the hosts' interfaces have several MTUs: " + mtus,
-                    "Large packets vanish between them: set mtu = " + (mtus.first() - 50)
-                            + " on overlays, or one MTU on all hosts"));
+                    "the hosts' interfaces have different MTUs: " + mtus,
+                    "Large packets between the hosts are dropped. Set mtu = " + (mtus.first() - 50) + " on overlay networks, or use the same MTU on all hosts"));
         }
         return found;
     }
 
-    /** That two hosts which are to be in one swarm have clocks too far apart; empty where they have not. */
+    /** Returns an error if the clocks of two hosts that will share a swarm differ too much. */
     static Optional<Finding> apart(String host, HostInspection sight, String other, HostInspection its) {
         Duration between = sight.skew().minus(its.skew());
         return between.abs().compareTo(MUCH_SKEW) > 0
@@ -131,8 +129,7 @@ public record HostChecks(List<String> written, boolean usual) {
                         true,
                         "clock",
                         host,
-                        "its clock is " + between.abs().toSeconds() + " s "
-                                + (between.isNegative() ? "behind" : "ahead of") + " that of " + other,
+                        "the clock is " + between.abs().toSeconds() + " s " + (between.isNegative() ? "behind" : "ahead of") + " the clock of " + other,
                         SET_CLOCK))
                 : Optional.empty();
     }
@@ -143,8 +140,7 @@ public record HostChecks(List<String> written, boolean usual) {
                 fatal,
                 "clock",
                 host,
-                "its clock is " + seconds + " s " + (sight.skew().isNegative() ? "behind" : "ahead of")
-                        + " this machine's",
+                "the clock is " + seconds + " s " + (sight.skew().isNegative() ? "behind" : "ahead of") + " this machine's",
                 SET_CLOCK);
     }
 
@@ -154,7 +150,7 @@ public record HostChecks(List<String> written, boolean usual) {
                 "pools",
                 host,
                 what,
-                "Nodes would lose what is there: choose another default_addr_pool or subnet");
+                "Nodes would lose access to that network. Choose another default_addr_pool or subnet");
     }
 
     private static Optional<String> overlap(HostInspection sight, List<String> pools) {
@@ -164,7 +160,7 @@ public record HostChecks(List<String> written, boolean usual) {
                 if (network.isPresent()
                         && Cidr.parse(pool).filter(network.get()::overlaps).isPresent()) {
                     return Optional.of(
-                            "its route to " + route + " overlaps " + pool + ", which overlays get addresses from");
+                            "the route to " + route + " overlaps " + pool + ", which overlay networks use");
                 }
             }
         }

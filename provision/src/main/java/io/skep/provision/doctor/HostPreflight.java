@@ -19,25 +19,26 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Looks over the hosts on which a plan installs engines or which it takes into the swarm, as the doctor does, and refuses the plan where it would
- * certainly come to grief there. Takes a few seconds, or about twenty where a port is blocked; whatever does not answer, less than two
- * minutes. Then {@link EnginePreflight} checks the engine changes, which includes downloading the packages of an upgrade.
+ * Runs the doctor's checks on the hosts where a plan installs an engine or that it joins to the swarm, and rejects a
+ * plan that is certain to fail there. This takes a few seconds, about twenty if a port is blocked, and less than two
+ * minutes if a host does not respond. {@link EnginePreflight} then checks the engine changes, which includes
+ * downloading the packages of an upgrade.
  *
  * @param now this machine's clock
- * @param listener is told which hosts are looked at meanwhile
- * @param told what is found
+ * @param listener is notified of the hosts that are being checked
+ * @param told receives progress and findings
  */
 public record HostPreflight(Supplier<Instant> now, EventListener listener, Told told) implements Preflight {
 
     private static final int NAMED = 5;
 
-    /** Whoever shows a person what comes of it. */
+    /** Displays the progress and results of the checks to the user. */
     public interface Told {
 
-        /** A line of progress. */
+        /** Reports a line of progress. */
         void line(String text);
 
-        /** Everything that was found, the grave things last; not called where there is nothing. */
+        /** Reports all findings, with errors last. Not called if there are none. */
         void findings(List<Finding> findings);
     }
 
@@ -54,7 +55,7 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Told 
         try {
             List<Finding> findings =
                     new ArrayList<>(hosts.subjects().isEmpty() ? List.of() : findings(plan, context, hosts, looked));
-            // Nothing is downloaded for a plan that is refused anyway.
+            // Skip the downloads if the plan will be rejected anyway.
             boolean checksEngines = findings.stream().noneMatch(Finding::fatal);
             if (checksEngines) {
                 engines.problems().forEach(problem -> findings.add(Finding.of(problem)));
@@ -68,7 +69,7 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Told 
 
     private List<Finding> findings(Plan plan, ReadContext window, AffectedHosts hosts, SortedSet<Address> looked)
             throws InterruptedException {
-        told.line("Looking over before anything is changed: " + named(hosts.subjects()));
+        told.line("Running preflight checks on " + named(hosts.subjects()));
         HostRequirements demands = new HostRequirements(plan.wanted());
         SortedMap<Address, CheckedHost> all = CheckedHost.all(window, looked, hosts.fresh(), demands, now);
         PreflightChecks rules = new PreflightChecks(demands, hosts, all);
@@ -82,7 +83,11 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Told 
         return findings;
     }
 
-    /** @param prepared the hosts on which the engine checks may have prepared an installation */
+    /**
+     * Reports the findings and throws {@link PreflightFailure} if any is fatal.
+     *
+     * @param prepared the hosts on which the engine checks may have prepared an installation
+     */
     private void judge(List<Finding> findings, SortedSet<Address> prepared) {
         List<Finding> grave = findings.stream().filter(Finding::fatal).toList();
         List<Finding> sorted =
@@ -92,10 +97,7 @@ public record HostPreflight(Supplier<Instant> now, EventListener listener, Told 
             told.findings(sorted);
         }
         if (!grave.isEmpty()) {
-            throw new PreflightFailure("The hosts are not fit for this plan, for "
-                    + (grave.size() == 1 ? "the reason" : "the " + grave.size() + " reasons")
-                    + " above. " + effects(prepared) + " Mend that and apply again; skep doctor looks all hosts over."
-                    + " To go on anyway, add -skip-preflight.");
+            throw new PreflightFailure("Preflight checks failed with " + (grave.size() == 1 ? "the error" : "the " + grave.size() + " errors") + " above. " + effects(prepared) + " Fix the hosts and run `skep apply` again. Run `skep doctor` to check all hosts." + " To continue anyway, add -skip-preflight.");
         }
     }
 

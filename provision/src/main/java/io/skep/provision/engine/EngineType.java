@@ -43,21 +43,21 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The kind {@code engine}: Docker Engine on a host. {@code engine.x} is on {@code host.x}. */
+/** The {@code engine} resource type: Docker Engine on a host. {@code engine.x} runs on {@code host.x}. */
 public final class EngineType implements ResourceType {
 
-    /** The kind in addresses. */
+    /** The resource kind, as it appears in addresses. */
     public static final String KIND = "engine";
 
     /**
-     * The resource that the block {@code engine} inside a host asks for.
+     * Creates the resource for the {@code engine} block inside a host.
      *
-     * @param hostAddress of the host it is written in
-     * @param engineBody what fits {@link EngineBlock#INSIDE_HOST}
-     * @param needs of the host's block; the host is added
-     * @param place of the block
-     * @param version where its version is written, in the block itself
-     * @param problems for what is wrong with it beyond its schema
+     * @param hostAddress the address of the enclosing host
+     * @param engineBody the block's body, which conforms to {@link EngineBlock#INSIDE_HOST}
+     * @param needs the dependencies of the host block; the host itself is added to them
+     * @param place the source range of the block
+     * @param version the source range of the version in the block itself
+     * @param problems receives the errors that the schema cannot detect
      */
     public static Resource resource(
             Address hostAddress,
@@ -67,7 +67,7 @@ public final class EngineType implements ResourceType {
             SourceRange version,
             Diagnostics problems) {
         for (String problem : EngineSpecReader.problems(engineBody)) {
-            problems.error("Wrong engine settings", hostAddress + ": " + problem + ".", place);
+            problems.error("Invalid engine settings", hostAddress + ": " + problem + ".", place);
         }
         KnownBadVersions.warning(hostAddress, engineBody, version).ifPresent(problems::add);
         TreeSet<Address> all = new TreeSet<>(needs);
@@ -76,9 +76,9 @@ public final class EngineType implements ResourceType {
     }
 
     /**
-     * The same engine, which knows its authority, where it has a certificate; any other as it is.
+     * Returns the engine with a dependency on the certificate authority, or unchanged if it has no TLS certificate.
      *
-     * @param rotation the value for which every engine's certificate is to be made anew; empty where there is none
+     * @param rotation a value whose change reissues every engine's certificate; empty if none is set
      */
     public static Resource signed(Resource engine, Optional<String> rotation) {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)) {
@@ -91,8 +91,8 @@ public final class EngineType implements ResourceType {
     }
 
     /**
-     * The same engine, whose certificate also lets its host in at other engines, as a manager of a legacy swarm needs it; where its block says
-     * something of that itself, or it has no certificate, as it is.
+     * Returns the engine with a certificate that also authenticates its host to other engines, as a legacy swarm
+     * manager requires. Returns it unchanged if its block configures this explicitly or it has no certificate.
      */
     public static Resource peering(Resource engine) {
         if (!(engine.spec().get(EngineSpec.TLS) instanceof Entries tls)
@@ -103,26 +103,26 @@ public final class EngineType implements ResourceType {
     }
 
     /**
-     * Says what an engine cannot go on with whose host is to be in a swarm.
+     * Reports the engine settings that are incompatible with swarm membership.
      *
-     * @param place where its options are written, or its block
+     * @param place the source range of the engine's options, or of its block
      */
     public static void checkMember(Resource engine, SourceRange place, Diagnostics problems) {
         Entries options = Values.entriesOf(engine.spec(), "options");
         if (Values.boolOf(options, "live-restore").orElse(false)) {
             Address host = engine.address().as("host");
             problems.add(Diagnostic.error(
-                            "live-restore in a swarm",
-                            host + " is to be in a swarm, which no engine with live-restore can be.",
+                            "live-restore is incompatible with swarm mode",
+                            host + " is a swarm node, so its engine cannot use live-restore.",
                             place)
-                    .withHint("Take live-restore out of its options, or the block swarm out of the host."));
+                    .withHint("Remove live-restore from the engine's options, or remove the swarm block from the host."));
         }
         if (Rootless.asked(engine.spec())) {
             problems.add(Diagnostic.error(
-                            "A rootless engine in a swarm",
-                            engine.address().as("host") + " is to be in a swarm, whose overlay networks need root.",
+                            "A rootless engine cannot join a swarm",
+                            engine.address().as("host") + " is a swarm node, and overlay networks require root.",
                             place)
-                    .withHint("Take rootless out of its engine, or the block swarm out of the host."));
+                    .withHint("Remove rootless from the engine block, or remove the swarm block from the host."));
         }
     }
 
@@ -141,13 +141,16 @@ public final class EngineType implements ResourceType {
         return EngineOutputs.NAMES;
     }
 
-    /** An engine that is there and does not answer is seen, with {@code running = false}: it is never taken for missing. */
+    /** An installed engine that does not respond is reported with {@code running = false}, never as absent. */
     @Override
     public Observed look(ReadContext window, RefreshTarget target) throws InterruptedException {
         return new EngineRefresher(window, BundledEngine.exactly(window.folder(), target)).look();
     }
 
-    /** Says what is in the bundle that is asked for, and which leftover settings a first installation overwrites. */
+    /**
+     * Reports the contents of the configured bundle, and the leftover settings that a first installation will
+     * overwrite.
+     */
     @Override
     public PinnedSpec pinned(ReadContext window, Resource wanted, RefreshTarget target, Observed seen) throws InterruptedException {
         PinnedSpec bundle = BundleCheck.pinned(window, wanted, target, seen);
@@ -160,7 +163,7 @@ public final class EngineType implements ResourceType {
                         .toList());
     }
 
-    /** An engine that somebody installed: the one of its host, whatever is typed for it. */
+    /** Imports the engine that is already installed on the host. The ID is ignored. */
     @Override
     public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         return Optional.of(look(window, target));
@@ -171,7 +174,10 @@ public final class EngineType implements ResourceType {
         return EngineSteps.of(change, planned);
     }
 
-    /** An archive that is made anew may hold other images than those that were loaded, and another authority signs other certificates. */
+    /**
+     * A rebuilt archive may contain different images than those loaded, and a new certificate authority requires new
+     * certificates.
+     */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
         if (need.address().equals(CertificateAuthority.ADDRESS)) {
@@ -190,7 +196,7 @@ public final class EngineType implements ResourceType {
                 .flatMap(archive -> Values.textOf(archive, "file"))
                 .filter(Values.textsOf(wanted, EngineSpec.PRELOAD)::contains)
                 .map(file ->
-                        new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + ", made anew"), false))
+                        new Difference(EngineSpec.PRELOAD, Values.text(file), Values.text(file + " (rebuilt)"), false))
                 .stream()
                 .toList();
     }
@@ -229,7 +235,7 @@ public final class EngineType implements ResourceType {
                 UnconfigureEngine.class);
     }
 
-    /** Whether a change of an engine brings other programs to its host. */
+    /** Returns whether an update installs different software on the engine's host. */
     public static boolean installs(Change.Update engine) {
         return engine.differences().stream().map(EngineSteps::attribute).anyMatch(EngineSpec.PROGRAMS::contains);
     }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The table in docs/guides/audit.md says of every item what the code says. {@code -Dskep.docs=write} writes it anew. */
+/** Verifies that the table in docs/guides/audit.md matches the code. {@code -Dskep.docs=write} regenerates it. */
 class AuditGuideTest {
 
     private static final String HEAD = """
@@ -21,7 +21,7 @@ class AuditGuideTest {
             """.formatted(CisBenchmark.VERSION);
 
     @Test
-    void the_guide_says_what_the_code_says() throws IOException {
+    void the_guide_matches_the_code() throws IOException {
         Path guide = Path.of("")
                 .toAbsolutePath()
                 .resolveSibling("docs")
@@ -33,7 +33,7 @@ class AuditGuideTest {
             Files.writeString(guide, prose + told());
         }
         assertThat(Files.readString(guide))
-                .as("docs/guides/audit.md; write it anew with -Dskep.docs=write")
+                .as("docs/guides/audit.md; regenerate it with -Dskep.docs=write")
                 .isEqualTo(prose + told());
     }
 

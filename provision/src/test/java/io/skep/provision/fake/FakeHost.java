@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A host in memory: commands are answered as the test scripted it, files are kept, and whatever changed it is remembered. A command that was not
- * scripted succeeds and prints nothing.
+ * An in-memory host that responds to commands as the test stubbed them, stores files and records every change. A
+ * command without a stub succeeds with no output.
  */
 public final class FakeHost implements Connection {
 
@@ -33,34 +33,34 @@ public final class FakeHost implements Connection {
 
     private record Answer(String fragment, Supplier<CommandResult> output) {}
 
-    /** From now on commands whose line contains the fragment end like this; what was said last counts. */
+    /** Stubs the result of commands whose line contains the fragment. The most recent matching stub wins. */
     public FakeHost answers(String fragment, int exit, String printed) {
         return answers(fragment, () -> new CommandResult(exit, printed, ""));
     }
 
-    /** The same, computed anew each time. */
+    /** Stubs commands whose line contains the fragment with a result that is computed on each call. */
     public FakeHost answers(String fragment, Supplier<CommandResult> output) {
         answers.addFirst(new Answer(fragment, output));
         return this;
     }
 
-    /** The same for one very command. */
+    /** Stubs the result of a specific command. */
     public FakeHost answers(Command command, int exit, String printed) {
         return answers(command.line(), exit, printed);
     }
 
-    /** From now on nobody answers there; {@code why} is the error. Empty: it answers again. */
+    /** Makes the host unreachable with the error {@code reason}. An empty string makes it reachable again. */
     public void silence(String why) {
         silence = why;
     }
 
-    /** A file that is there. */
+    /** Adds a file to the host. */
     public FakeHost file(String path, String content) {
         files.put(path, content.getBytes(StandardCharsets.UTF_8));
         return this;
     }
 
-    /** The content of a file, where there is one. */
+    /** Returns the content of a file, or empty if it does not exist. */
     public Optional<String> file(String path) {
         return Optional.ofNullable(files.get(path)).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
@@ -70,7 +70,10 @@ public final class FakeHost implements Connection {
         files.remove(path);
     }
 
-    /** Everything that may have changed the host, in order: command lines, {@code detached ID: LINE}, {@code write PATH MODE}. */
+    /**
+     * Returns every operation that may have changed the host, in order: command lines, {@code detached ID: LINE} and
+     * {@code write PATH MODE}.
+     */
     public List<String> changes() {
         return List.copyOf(changes);
     }
@@ -78,7 +81,7 @@ public final class FakeHost implements Connection {
     @Override
     public CommandResult look(Command command) throws RemoteException {
         if (command.changes()) {
-            throw new IllegalArgumentException("not a reading command: " + command);
+            throw new IllegalArgumentException("not a read-only command: " + command);
         }
         return answer(command);
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A world of hosts that a test put into it. Its clock moves only when somebody waits. */
+/** A context for the hosts that a test registers. Its clock advances only when a caller sleeps. */
 public final class FakeHostContext implements PreflightContext {
 
     private final Path folder;
@@ -29,12 +29,12 @@ public final class FakeHostContext implements PreflightContext {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private int act = 1;
 
-    /** A world whose topology is in a folder. */
+    /** Creates a context for the topology in a directory. */
     public FakeHostContext(Path folder) {
         this.folder = folder;
     }
 
-    /** A host that is there under {@code host.NAME}. */
+    /** Registers a host at the address {@code host.NAME}. */
     public FakeHostContext host(String name, Connection connection) {
         Address address = Address.of("host", name);
         hosts.put(address, connection);
@@ -42,17 +42,17 @@ public final class FakeHostContext implements PreflightContext {
         return this;
     }
 
-    /** What was seen of a resource. */
+    /** Sets the observed state of a resource. */
     public void sees(Address address, Observed what) {
         seen.put(address, what);
     }
 
-    /** From now on steps are others than before: a new apply. */
+    /** Changes the step ID, as a new apply would. */
     public void nextAct() {
         act++;
     }
 
-    /** What steps told the user. */
+    /** Returns the progress lines that steps have reported. */
     public List<String> said() {
         return List.copyOf(said);
     }
@@ -61,7 +61,7 @@ public final class FakeHostContext implements PreflightContext {
     public Connection connect(Address host) throws RemoteException {
         Connection connection = hosts.get(host);
         if (connection == null) {
-            throw new RemoteException(host + " is nowhere", false);
+            throw new RemoteException(host + " is not a registered host", false);
         }
         return connection;
     }
@@ -71,7 +71,7 @@ public final class FakeHostContext implements PreflightContext {
         return connect(host);
     }
 
-    /** Secrets are opened; there are no later values here. */
+    /** Returns the entries unchanged, because this context has no deferred values. */
     @Override
     public Entries known(Entries entries) {
         return entries;
@@ -92,7 +92,7 @@ public final class FakeHostContext implements PreflightContext {
         return 1;
     }
 
-    /** Nothing is masked here. */
+    /** Returns the text unchanged. */
     @Override
     public String redact(String text) {
         return text;

@@ -1,4 +1,4 @@
-/** A host with memory in place of a real one, for tests of whatever acts on hosts. */
+/** An in-memory host for testing code that changes hosts. */
 @NullMarked
 package io.skep.provision.fake;
 

@@ -19,8 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 
 /**
- * One document. Each change reads it, and writes it whole with {@code If-Match}; a server without entity tags is asked for its lock around
- * that. A server with neither is refused: of two processes one would overwrite what the other did.
+ * Stores a state as a single document on an HTTP server. Each change reads the document and writes it back with {@code
+ * If-Match}. If the server sends no entity tags, the change is made under the server's lock instead. A server that
+ * supports neither is rejected, because two processes could overwrite each other's changes.
  */
 public final class HttpBackend implements RemoteBackend {
     private static final int TRIES = 20;
@@ -40,9 +41,9 @@ public final class HttpBackend implements RemoteBackend {
     }
 
     /**
-     * The document as a server gave it.
+     * The document as the server returned it.
      *
-     * @param tag empty where the server gives none
+     * @param tag the strong entity tag, or empty if the server sent none
      */
     private record Got(HttpStateDocument document, boolean there, Optional<String> tag) {}
 
@@ -117,7 +118,7 @@ public final class HttpBackend implements RemoteBackend {
         lock.release(held);
     }
 
-    /** How the server answered a write. */
+    /** The server's response to a write. */
     private enum Write {
         DONE,
         /** Another process wrote first. */
@@ -125,7 +126,10 @@ public final class HttpBackend implements RemoteBackend {
         LOCKED
     }
 
-    /** Whether the change changed anything; what somebody else changed meanwhile is read again. */
+    /**
+     * Applies an update to the stored entries and returns whether it changed them. Retries if another process wrote
+     * first.
+     */
     private boolean change(UnaryOperator<SortedMap<String, byte[]>> changing) throws IOException {
         turn.lock();
         try {
@@ -149,25 +153,27 @@ public final class HttpBackend implements RemoteBackend {
                     return lock.holding(id -> changeHeld(changing, id));
                 }
             }
-            throw new IOException("others change it all the time");
+            throw new IOException("other processes keep changing the state");
         } finally {
             turn.unlock();
         }
     }
 
-    /** A server that gives tags and then does not look at them would let one process overwrite what another did. */
+    /**
+     * Rejects a server that sends entity tags but ignores {@code If-Match}, because it would let processes overwrite
+     * each other's changes.
+     */
     private void tryConditions(Got got) throws IOException {
         if (!tried && got.tag().isPresent()) {
             Write write = write(got.document(), Map.of("if-match", "\"nothing-has-this-tag\""), Optional.empty());
             if (write == Write.DONE) {
-                throw new UserError("The server of " + place() + " gives entity tags and does not keep to If-Match: two"
-                        + " processes could change the state at once. Use another server.");
+                throw new UserError("The server at " + place() + " sends entity tags but ignores If-Match, so two processes could" + " change the state at the same time. Use another server.");
             }
             tried = write == Write.OUTDATED || !lock.exists();
         }
     }
 
-    /** The same while the server keeps all others out. */
+    /** Applies an update while this process holds the server's lock, and returns whether it changed the entries. */
     private boolean changeHeld(UnaryOperator<SortedMap<String, byte[]>> changing, String id) throws IOException {
         Got got = got();
         SortedMap<String, byte[]> changed =
@@ -176,7 +182,7 @@ public final class HttpBackend implements RemoteBackend {
             return false;
         }
         if (write(got.document().with(changed), condition(got), Optional.of(id)) != Write.DONE) {
-            throw new IOException("the server refused a write under its lock");
+            throw new IOException("the server rejected a write while skep held the lock");
         }
         return true;
     }
@@ -223,11 +229,10 @@ public final class HttpBackend implements RemoteBackend {
         return Write.DONE;
     }
 
-    /** After the first write it must show that the next one can be a condition of it. */
+    /** Checks after a write that the server offers a lock or an entity tag to protect the next write. */
     private void refuseBlindServer(Optional<String> id) throws IOException {
         if (id.isEmpty() && !lock.exists() && got().tag().isEmpty()) {
-            throw new UserError("The server of " + place() + " gives no entity tags, and no lock_address is set: two"
-                    + " processes could change the state at once. Set lock_address, or use another server.");
+            throw new UserError("The server at " + place() + " sends no entity tags and lock_address is not set, so two processes" + " could change the state at the same time. Set lock_address, or use another server.");
         }
     }
 }

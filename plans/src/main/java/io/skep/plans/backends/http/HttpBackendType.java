@@ -7,7 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
 
-/** {@code http { address = "https://state.example.org/shop" }}. */
+/** The {@code http} backend block, for example {@code http { address = "https://state.example.org/shop" }}. */
 public final class HttpBackendType implements BackendType {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -39,7 +39,10 @@ public final class HttpBackendType implements BackendType {
                 settings, HttpSettings.headers(asked.environment()), JdkHttpTransport.forBackend(PATIENCE));
     }
 
-    /** The lock of a document is often found below it, and then it is below the workspace's document. */
+    /**
+     * Returns the workspace's variant of an address. An address below the state document, as lock addresses often are,
+     * moves below the workspace's document.
+     */
     private static URI inWorkspace(URI address, URI document, Asked asked) {
         String path = address.getRawPath();
         String above = document.getRawPath();
@@ -50,7 +53,7 @@ public final class HttpBackendType implements BackendType {
         return URI.create(address.getScheme() + "://" + address.getRawAuthority() + moved + query);
     }
 
-    /** Every write sends all of them. */
+    /** Keeps few generations, because every write uploads all of them. */
     @Override
     public int generations() {
         return 3;

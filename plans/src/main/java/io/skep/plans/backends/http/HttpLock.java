@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The server's lock in Terraform's protocol, taken for one write and released at once. It never expires, so a request whose answer was lost
- * is followed up. The caller allows one thread at a time.
+ * The server's lock in Terraform's HTTP protocol, acquired for one write and released immediately. The lock never
+ * expires, so this class cleans up after a request whose response was lost. Not thread-safe.
  */
 final class HttpLock {
     private final HttpSettings settings;
@@ -40,7 +40,7 @@ final class HttpLock {
         return settings.lockAddress().isPresent();
     }
 
-    /** Runs the work under the lock. Fails with {@link RemoteBackend.Busy} if another process holds it. */
+    /** Runs the action under the lock. Throws {@link RemoteBackend.Busy} if another process holds the lock. */
     boolean holding(Work work) throws IOException {
         Optional<ServerLock> holder = acquire();
         if (holder.filter(ServerLock::holderIsDead).isPresent()) {
@@ -48,16 +48,17 @@ final class HttpLock {
             holder = acquire();
         }
         if (holder.isPresent()) {
-            throw new RemoteBackend.Busy("The server of " + settings.address() + " holds a lock: " + holder.get()
-                    + ". skep holds that lock only during a write. If that run has ended, run: skep force-unlock "
-                    + holder.get().id());
+            throw new RemoteBackend.Busy("The server at " + settings.address() + " is locked: " + holder.get() + ". skep holds this lock only during a write. If that run has ended, run `skep force-unlock " + holder.get().id() + "`.");
         }
         try (Closeable _ = this::releaseOwn) {
             return work.done(outstanding.orElseThrow().id());
         }
     }
 
-    /** Releases the lock if a failed request left it behind. Locking first keeps a server that ignores IDs from releasing another's. */
+    /**
+     * Releases the lock if a failed request left it behind. Acquires it first, so that a server that ignores lock IDs
+     * does not release another process's lock.
+     */
     void releaseLeftover() throws IOException {
         if (outstanding.isPresent()) {
             holder();
@@ -73,7 +74,9 @@ final class HttpLock {
         return holder;
     }
 
-    /** Releases a lock. A conflict means that another process holds the lock now, and so this one is released too. */
+    /**
+     * Releases a lock. A conflict counts as success, because it means that another process has acquired the lock since.
+     */
     void release(ServerLock lock) throws IOException {
         HttpResponse<byte[]> answer = transport.send(settings.unlockMethod(), address(), json(), LockInfo.bytes(lock));
         if (answer.statusCode() / 100 != 2 && !isConflict(answer)) {
@@ -81,7 +84,7 @@ final class HttpLock {
         }
     }
 
-    /** Takes the lock and returns nothing, or returns the other process that holds it. */
+    /** Acquires the lock and returns empty, or returns the lock of the process that holds it. */
     private Optional<ServerLock> acquire() throws IOException {
         boolean uncertain = outstanding.isPresent();
         ServerLock own = outstanding.orElseGet(
@@ -98,7 +101,7 @@ final class HttpLock {
         if (uncertain && holder.id().equals(own.id())) {
             return Optional.empty();
         } else if (uncertain && holder.id().equals(LockInfo.UNKNOWN)) {
-            // The server does not say whose lock it is, and it may be ours.
+            // The server does not identify the holder, which may be this process.
             releaseOwn();
             return acquire();
         }
@@ -113,9 +116,7 @@ final class HttpLock {
 
     private URI address() {
         return settings.lockAddress()
-                .orElseThrow(() -> new UserError("The server of " + settings.address()
-                        + " gives no entity tags, and no lock_address is set:"
-                        + " two processes could change the state at once. Set lock_address, or use another server."));
+                .orElseThrow(() -> new UserError("The server at " + settings.address() + " sends no entity tags and lock_address is not set, so two" + " processes could change the state at the same time. Set lock_address, or use another server."));
     }
 
     /** Returns whether the server refused a request because its lock is held. */
@@ -123,19 +124,18 @@ final class HttpLock {
         return answer.statusCode() == 423 || answer.statusCode() == 409;
     }
 
-    /** An address with the lock's id, as the protocol asks of writes under a lock. */
+    /** Appends the lock ID to an address, as the protocol requires for writes under a lock. */
     static URI with(URI address, String id) {
         String text = address.toString();
         return URI.create(text + (text.contains("?") ? "&" : "?") + "ID=" + id);
     }
 
     static IOException failure(String method, HttpResponse<byte[]> answer, String place) {
-        String told = method + " gave " + answer.statusCode();
+        String told = method + " returned HTTP " + answer.statusCode();
         if (HttpTransport.isTransient(answer.statusCode()) || answer.statusCode() == 423) {
             return new IOException(told);
         }
-        throw new UserError("The server of " + place + " refused: " + told
-                + ". Look at the address, and at SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD.");
+        throw new UserError("The server at " + place + " rejected the request: " + told + ". Check the address and the credentials (SKEP_HTTP_TOKEN, or SKEP_HTTP_USERNAME and" + " SKEP_HTTP_PASSWORD).");
     }
 
     private Map<String, String> json() {

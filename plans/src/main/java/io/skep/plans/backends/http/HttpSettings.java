@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Where the state is.
+ * The settings of an HTTP backend.
  *
- * @param address of the document
- * @param lockAddress where the document's lock is asked for and given up; empty where the server has none
+ * @param address the URL of the state document
+ * @param lockAddress the URL for lock and unlock requests; empty if the server has no lock
  * @param lockMethod usually {@code LOCK}
  * @param unlockMethod usually {@code UNLOCK}
  * @param updateMethod usually {@code POST}
@@ -23,12 +23,14 @@ public record HttpSettings(
     public HttpSettings {
         if (address.getUserInfo() != null) {
             throw new UserError(
-                    "The address of the state must hold no user and no password: it stands in a file that is"
-                            + " kept. Give them with SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD.");
+                    "The state address must not contain a user name or password, because it is stored in a file." + " Set SKEP_HTTP_USERNAME and SKEP_HTTP_PASSWORD instead.");
         }
     }
 
-    /** What is sent with every request, from {@code SKEP_HTTP_TOKEN}, or {@code SKEP_HTTP_USERNAME} and {@code SKEP_HTTP_PASSWORD}. */
+    /**
+     * Returns the authorization header for every request, built from {@code SKEP_HTTP_TOKEN} or else from {@code
+     * SKEP_HTTP_USERNAME} and {@code SKEP_HTTP_PASSWORD}. The map is empty if neither a token nor a user name is set.
+     */
     static Map<String, String> headers(Map<String, String> environment) {
         Map<String, String> headers = new TreeMap<>();
         String token = environment.get("SKEP_HTTP_TOKEN");

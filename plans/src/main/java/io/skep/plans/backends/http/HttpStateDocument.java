@@ -16,9 +16,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Everything that is kept of a state, in one document; immutable.
+ * The JSON document that holds all stored entries of a state. Immutable.
  *
- * @param writes how often it was written: servers made for Terraform's states look at {@code serial}
+ * @param writes the number of writes so far, stored as {@code serial} because servers built for Terraform states check
+ *     that field
  */
 record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
     static final HttpStateDocument EMPTY = new HttpStateDocument(0, new TreeMap<>());
@@ -45,14 +46,17 @@ record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
         return document.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What a server keeps; what skep did not write is a {@link UserError} that names the place. */
+    /**
+     * Parses a document from the server.
+     *
+     * @throws UserError naming the location, if skep did not write the document or its format is too new
+     */
     static HttpStateDocument read(byte[] bytes, String place) {
         try {
             JsonNode document = MAPPER.readTree(new String(bytes, StandardCharsets.UTF_8));
             int format = document.path("skep_format").asInt(0);
             if (format > FORMAT) {
-                throw new UserError("The state at " + place + " was written by a newer skep (format " + format
-                        + "; this one knows " + FORMAT + "). Use that version of skep.");
+                throw new UserError("The state at " + place + " was written by a newer skep (format " + format + "; this version supports format " + FORMAT + "). Use the newer version of skep.");
             } else if (format < 1 || !document.path("kept").isObject()) {
                 throw foreign(place);
             }
@@ -69,7 +73,6 @@ record HttpStateDocument(long writes, SortedMap<String, byte[]> kept) {
     }
 
     private static UserError foreign(String place) {
-        return new UserError("What " + place
-                + " keeps was not written by skep. Nothing was changed. Give the state an address" + " of its own.");
+        return new UserError("The document at " + place + " was not written by skep. Nothing was changed. Configure a separate" + " address for this state.");
     }
 }

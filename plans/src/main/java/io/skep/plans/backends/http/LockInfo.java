@@ -43,7 +43,7 @@ final class LockInfo {
         return info.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Reads the body of a refused lock request. */
+    /** Parses the response body of a rejected lock request. */
     static ServerLock read(byte[] body) {
         JsonNode info = object(new String(body, StandardCharsets.UTF_8));
         return new ServerLock(

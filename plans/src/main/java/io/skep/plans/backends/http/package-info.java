@@ -1,4 +1,7 @@
-/** A state in one document on a web server, by the verbs that Terraform's state servers speak. */
+/**
+ * The HTTP state backend. It stores a state as one document on a server that implements Terraform's HTTP backend
+ * protocol.
+ */
 @NullMarked
 package io.skep.plans.backends.http;
 

@@ -8,32 +8,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A kind of place to keep states in: a block inside {@code skep { state { ... } }}. */
+/** A type of remote state backend, configured by a block inside {@code skep { state { ... } }}. */
 public interface BackendType {
 
-    /** The block's name. */
+    /** Returns the name of the block. */
     String name();
 
-    /** The attributes it may have. */
+    /** Returns the attributes that the block accepts. */
     Set<String> attributes();
 
-    /** Those it must have. */
+    /** Returns the attributes that the block requires. */
     Set<String> required();
 
-    /** The place that a block means; nothing is connected yet. */
+    /** Creates the backend that a block describes, without connecting to it. */
     RemoteBackend depot(Asked asked);
 
-    /** How many generations of the state to keep there. */
+    /** Returns the number of state generations to retain in the backend. */
     default int generations() {
         return 10;
     }
 
     /**
-     * What a block says, and what may be found around it.
+     * The attributes of a backend block and the environment in which they are interpreted.
      *
-     * @param topology the topology's name, in a workspace with its name behind
-     * @param workspace the workspace's name, {@code default} for the usual one
-     * @param home the user's home folder
+     * @param topology the topology's name, with the workspace's name appended outside the default workspace
+     * @param workspace the workspace's name, or {@code default}
+     * @param home the user's home directory
      */
     record Asked(
             Map<String, String> words,
@@ -47,35 +47,39 @@ public interface BackendType {
             environment = Map.copyOf(environment);
         }
 
-        /** The same around a block. */
+        /** Returns a configuration for the given block, topology and workspace in the same environment. */
         public Asked asking(Map<String, String> block, String name, String inWorkspace) {
             return new Asked(block, name, inWorkspace, environment, home, pace);
         }
 
         /**
-         * What tells this state apart from others in one place: the attribute {@code key}, with the workspace's name behind as the
-         * topology's name has it, so that two workspaces never share a state; without the attribute the topology's name.
+         * Returns the key that distinguishes this state from others in the same backend: the {@code key} attribute, or
+         * else the topology's name. Both get the workspace's suffix, so two workspaces never share a state.
          */
         public String key() {
             return Optional.ofNullable(words.get("key")).map(this::inWorkspace).orElse(topology);
         }
 
-        /** A place that was written out, or in another workspace than the usual one the place beside it that is the workspace's. */
+        /** Returns a configured location with the workspace's name appended, or unchanged in the default workspace. */
         public String inWorkspace(String place) {
             return workspace.equals("default") ? place : place.replaceAll("/+$", "") + "-" + workspace;
         }
 
-        /** An attribute that must be there. */
+        /** Returns a required attribute. */
         public String word(String name) {
             return Optional.ofNullable(words.get(name)).orElseThrow(() -> new IllegalArgumentException(name));
         }
 
-        /** An attribute, or what it is where it is not given. */
+        /** Returns an attribute, or the default value if it is not set. */
         public String word(String name, String otherwise) {
             return words.getOrDefault(name, otherwise);
         }
 
-        /** An attribute that is an address; anything else is a {@link io.skep.plans.failure.UserError}. */
+        /**
+         * Returns an attribute as a URL, or empty if it is not set.
+         *
+         * @throws UserError if the value is not an HTTP or HTTPS URL
+         */
         public Optional<URI> address(String name) {
             return Optional.ofNullable(words.get(name)).map(text -> {
                 try {
@@ -85,10 +89,10 @@ public interface BackendType {
                         return address;
                     }
                 } catch (IllegalArgumentException none) {
-                    throw new UserError(name + " is no address: " + none.getMessage(), none);
+                    throw new UserError(name + " is not a valid URL: " + none.getMessage(), none);
                 }
                 throw new UserError(
-                        name + " must be an address such as https://state.example.org/shop.");
+                        name + " must be a URL such as https://state.example.org/shop.");
             });
         }
     }

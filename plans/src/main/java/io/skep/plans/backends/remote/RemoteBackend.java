@@ -9,31 +9,37 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * A place on a network that keeps bytes under names, for one state. Every call may fail with an IOException: then it is open whether it was
- * done, and it may be tried again. What no further try would mend is a {@link io.skep.plans.failure.UserError}. Safe for any thread; never
- * called in a thread that may be interrupted.
+ * A network service that stores the named entries of one state.
+ *
+ * <p>If a call throws an {@link IOException}, it may or may not have taken effect, and it can be retried. A failure
+ * that a retry cannot fix is a {@link io.skep.plans.failure.UserError}.
+ *
+ * <p>Implementations are thread-safe. They are never called on a thread that may be interrupted.
  */
 public interface RemoteBackend {
 
-    /** Where it is, for people; holds no password. */
+    /** Returns the backend's location for messages. It contains no password. */
     String place();
 
-    /** Adds a name, durably; false where it is there already, whoever added it. Of two who try at once, at most one adds it. */
+    /**
+     * Durably creates an entry. Returns false if the entry already exists, regardless of who created it. Of concurrent
+     * calls with the same name, at most one succeeds.
+     */
     boolean add(String name, byte[] content) throws IOException;
 
-    /** What is kept under a name now. */
+    /** Returns the current content of an entry, or empty if it does not exist. */
     Optional<byte[]> read(String name) throws IOException;
 
-    /** Everything that is kept under names that begin so. */
+    /** Returns all entries whose names start with the prefix. */
     SortedMap<String, byte[]> readAll(String beginning) throws IOException;
 
-    /** The names there are that begin so; never an old answer. */
+    /** Returns the names that start with the prefix. The result is never stale. */
     SortedSet<String> names(String beginning) throws IOException;
 
-    /** Keeps something under a name, in place of what was there. */
+    /** Writes an entry, replacing any existing content. */
     void put(String name, byte[] content) throws IOException;
 
-    /** Removes names, where they are there. */
+    /** Removes entries, ignoring names that do not exist. */
     void remove(Collection<String> names) throws IOException;
 
     /** See {@link Backend#pass}. */
@@ -41,7 +47,7 @@ public interface RemoteBackend {
         return Optional.of(() -> {});
     }
 
-    /** Removes everything of this state. */
+    /** Removes all entries of this state. */
     default void clear() throws IOException {
         remove(names(""));
     }

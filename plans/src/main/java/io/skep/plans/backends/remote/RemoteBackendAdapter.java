@@ -22,9 +22,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * A shelf in a depot. A thing that grows is a row of parts, {@code journal-5.jsonl/000000001} and so on, each added where nothing is: what a
- * second writer adds is refused to him or to the first, and the answer to an addition may be lost without harm, for when it is tried again the
- * part tells whose it is.
+ * Implements {@link Backend} on top of a {@link RemoteBackend}, retrying failed requests.
+ *
+ * <p>An appendable entry is stored as numbered parts, such as {@code journal-5.jsonl/000000001}. Each part is created
+ * only if it does not exist, so one of two concurrent writers is rejected. A lost response is harmless, because on
+ * retry the part's content shows who wrote it.
  */
 public final class RemoteBackendAdapter implements Backend {
     private static final int DIGITS = 9;
@@ -60,7 +62,7 @@ public final class RemoteBackendAdapter implements Backend {
                 .anyMatch(each -> each.equals(name) || each.startsWith(name.endsWith("/") ? name : name + "/"));
     }
 
-    /** What was put whole counts more than parts: it was put in their place. */
+    /** Prefers a whole entry to its parts, because the whole entry was written to replace them. */
     @Override
     public Optional<byte[]> read(String name) {
         return withRetries(() -> {
@@ -69,7 +71,7 @@ public final class RemoteBackendAdapter implements Backend {
         });
     }
 
-    /** Parts that others add meanwhile may be found without the one before them: then it is looked again. */
+    /** Reads the parts of an entry. Reads them again if there is a gap, which a concurrent append can cause. */
     private SortedMap<String, byte[]> parts(String name) throws IOException {
         SortedMap<String, byte[]> parts = depot.readAll(name + "/");
         for (int looks = 1; looks < LOOKS && !parts.isEmpty(); looks++) {
@@ -89,9 +91,7 @@ public final class RemoteBackendAdapter implements Backend {
         for (int number = 0; number < parts.size(); number++) {
             byte[] content = parts.get(part(name, number));
             if (content == null) {
-                throw new UserError("Part " + number + " of " + name + " in " + place()
-                        + " is missing, but later ones are there. Nothing was changed. To go on with what can still be"
-                        + " read, type: skep recover");
+                throw new UserError("Part " + number + " of " + name + " in " + place() + " is missing, but later parts exist. Nothing was changed. Run `skep recover` to continue with" + " the data that is still readable.");
             }
             if (number > 0) {
                 all.writeBytes(content);
@@ -133,7 +133,7 @@ public final class RemoteBackendAdapter implements Backend {
         withRetries(() -> {
             SortedSet<String> all = new TreeSet<>(depot.names(name + "/"));
             all.add(name);
-            // The first part says that the name is taken: while others are there, it must be there too.
+            // The first part reserves the name, so it must be removed after the other parts.
             for (String each : all.reversed()) {
                 depot.remove(List.of(each));
             }
@@ -178,7 +178,10 @@ public final class RemoteBackendAdapter implements Backend {
         return name + "/" + "0".repeat(DIGITS - digits.length()) + digits;
     }
 
-    /** Where an answer was lost and the name is taken, what is there tells whether it was we who added it. */
+    /**
+     * Creates an entry and returns whether this call created it. If a response was lost and the entry exists on retry,
+     * its content shows who created it.
+     */
     private boolean added(String name, byte[] content) {
         boolean[] open = {false};
         return withRetries(() -> {
@@ -196,7 +199,7 @@ public final class RemoteBackendAdapter implements Backend {
         });
     }
 
-    /** A thing that grows part by part. */
+    /** Appends to an entry by creating one part per call. */
     private final class Parts implements Appender {
         private final String name;
         private int next = 1;
@@ -209,13 +212,11 @@ public final class RemoteBackendAdapter implements Backend {
         @Override
         public synchronized void append(byte[] content) {
             if (ended) {
-                throw new IllegalStateException(name + " was closed");
+                throw new IllegalStateException(name + " is closed");
             }
             ended = true;
             if (!added(part(name, next), content)) {
-                throw new StateLockedException("Another run writes to " + name + " in " + place()
-                        + ". Nothing more was written and no further step is begun. Look at what that run does, then run"
-                        + " plan again.");
+                throw new StateLockedException("Another run is writing to " + name + " in " + place() + ". skep has stopped writing and will start no more steps. Check what that run is doing," + " then run `skep plan` again.");
             }
             next++;
             ended = false;
@@ -227,7 +228,7 @@ public final class RemoteBackendAdapter implements Backend {
         }
     }
 
-    /** Sends a request until the backend answers. Throws {@link UncheckedIOException} if the last attempt fails too. */
+    /** Retries a request until the backend responds. Throws {@link UncheckedIOException} if the last attempt fails. */
     <T> T withRetries(Uninterruptible.Work<T> request) {
         try {
             return Uninterruptible.done(() -> retry(request));
@@ -235,8 +236,7 @@ public final class RemoteBackendAdapter implements Backend {
             throw new StateLockedException(reason(busy));
         } catch (IOException failed) {
             throw new UncheckedIOException(
-                    "The state in " + place() + " cannot be reached: " + reason(failed) + ". Tried "
-                            + RETRIES.maxAttempts() + " times.",
+                    "Cannot reach the state in " + place() + ": " + reason(failed) + ". Tried " + RETRIES.maxAttempts() + " times.",
                     failed);
         }
     }

@@ -41,12 +41,11 @@ public final class RemoteStateStore extends BackendStateStore {
         this.registry = registry;
     }
 
-    /** A local state that was left behind would be taken for none, and everything would be created twice. */
+    /** Fails if a local state was left behind. Ignoring it would create every resource a second time. */
     @Override
     protected Optional<State> earlier() {
         if (LocalStateStore.exists(ownFolder)) {
-            throw new UserError("There is no state in " + place() + " yet, but there is one in " + ownFolder
-                    + ". Nothing was changed. To move it, type: skep state migrate");
+            throw new UserError("There is no state in " + place() + " yet, but a local state exists in " + ownFolder + ". Nothing was changed. Run `skep state migrate` to move it.");
         }
         return Optional.empty();
     }
@@ -72,7 +71,7 @@ public final class RemoteStateStore extends BackendStateStore {
         return Stream.concat(super.remarks().stream(), warnings.stream()).toList();
     }
 
-    /** Adds a warning to the {@link #remarks}. */
+    /** Adds a warning to those that {@link #remarks} returns. */
     public void warn(String warning) {
         warnings.add(warning);
     }

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Does work in a thread that nobody interrupts. Steps are interrupted, and a connection that is in use would be closed by that; what is to
- * be recorded has to be recorded all the same.
+ * Runs I/O on a separate thread that is never interrupted. Interrupting a step would otherwise close the connection in
+ * use, and the state must still be written. The caller's interrupt status is preserved.
  */
 final class Uninterruptible {
 

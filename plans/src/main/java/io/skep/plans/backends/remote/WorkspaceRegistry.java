@@ -6,8 +6,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The workspaces of a remote backend: one entry each, beside the state of the default workspace. Listing keys would not do, because an HTTP
- * server has no listing, and the key {@code shop-eu} may belong to another topology.
+ * Tracks the workspaces of a remote backend, with one entry each next to the state of the default workspace. Listing
+ * keys would not work, because an HTTP server has no listing and a key such as {@code shop-eu} may belong to another
+ * topology.
  */
 public final class WorkspaceRegistry {
 

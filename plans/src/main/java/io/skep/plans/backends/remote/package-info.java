@@ -1,6 +1,6 @@
 /**
- * A state's shelf in a place that many can reach over a network. It asks one thing of that place: that of two who add the same name, only one
- * is told that he did. The places are the folders beside this one.
+ * Shared support for state backends that are reached over a network. A backend must guarantee that when two clients
+ * create the same entry, only one succeeds. The implementations are in the sibling packages.
  */
 @NullMarked
 package io.skep.plans.backends.remote;

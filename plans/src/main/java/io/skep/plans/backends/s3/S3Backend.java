@@ -23,8 +23,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * A bucket. A name is added by {@code PUT} with {@code If-None-Match: *}. Before the first name is added it is tried whether the server keeps
- * to that: one that does not would let two processes believe that each is alone.
+ * Stores a state in an S3 bucket. Entries are created by {@code PUT} with {@code If-None-Match: *}. Before creating the
+ * first entry, this class checks that the server honors that header, because otherwise two processes could both acquire
+ * the lock.
  */
 public final class S3Backend implements RemoteBackend {
     private static final int AT_ONCE = 8;
@@ -128,7 +129,7 @@ public final class S3Backend implements RemoteBackend {
         }
     }
 
-    /** Another state may have its key below this one's, so objects in subdirectories stay. */
+    /** Leaves objects in subdirectories, because another state's key may be nested under this one's. */
     @Override
     public void clear() throws IOException {
         remove(names("").stream()
@@ -137,14 +138,17 @@ public final class S3Backend implements RemoteBackend {
         remove(List.of(PROBE));
     }
 
-    /** 409 is S3's answer to one of two who add a name at the same moment: which of them got it is open. */
+    /**
+     * Creates an object unless it exists. S3 responds with 409 to one of two concurrent creations, which leaves the
+     * winner unknown.
+     */
     private boolean create(String name, byte[] content) throws IOException {
         HttpResponse<byte[]> answer =
                 answer("PUT", settings.key(name), new TreeMap<>(), Map.of("if-none-match", "*"), content);
         return switch (answer.statusCode()) {
             case 200 -> true;
             case 412 -> false;
-            case 409 -> throw new IOException("two were added at once");
+            case 409 -> throw new IOException("two requests tried to create the same object at the same time");
             default -> throw failure("PUT", answer);
         };
     }
@@ -159,8 +163,7 @@ public final class S3Backend implements RemoteBackend {
         boolean second = create(PROBE, text);
         if (first && second) {
             throw new UserError(
-                    "The server of " + place() + " does not keep to If-None-Match: two processes could change"
-                            + " the state at once. Use one that does, or keep the state in PostgreSQL.");
+                    "The S3 server for " + place() + " ignores If-None-Match, so two processes could change the state" + " at the same time. Use a server that supports it, or store the state in PostgreSQL.");
         }
         tried = true;
     }
@@ -181,20 +184,18 @@ public final class S3Backend implements RemoteBackend {
 
     private void refuseMissingBucket(HttpResponse<byte[]> answer) {
         if (S3Listing.code(answer.body()).equals("NoSuchBucket")) {
-            throw new UserError("There is no bucket " + settings.bucket()
-                    + ". Make it, with versioning off, and type the" + " command again.");
+            throw new UserError("The bucket " + settings.bucket() + " does not exist. Create it with versioning disabled, then run" + " the command again.");
         }
     }
 
     private IOException failure(String method, HttpResponse<byte[]> answer) {
         String code = S3Listing.code(answer.body());
-        String told = method + " gave " + answer.statusCode() + (code.isEmpty() ? "" : " " + code);
+        String told = method + " returned HTTP " + answer.statusCode() + (code.isEmpty() ? "" : " " + code);
         if (HttpTransport.isTransient(answer.statusCode())) {
             return new IOException(told);
         }
         refuseMissingBucket(answer);
         throw new UserError(
-                "The server of " + place() + " refused: " + told
-                        + ". Look at the credentials, the region and the bucket's policy: skep lists, reads, writes and deletes there.");
+                "The S3 server for " + place() + " rejected the request: " + told + ". Check the credentials, the region and the bucket policy. skep needs permission to list," + " read, write and delete objects.");
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code s3 { bucket = "hives" }}. */
+/** The {@code s3} backend block, for example {@code s3 { bucket = "hives" }}. */
 public final class S3BackendType implements BackendType {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -32,8 +32,7 @@ public final class S3BackendType implements BackendType {
         String region = Optional.ofNullable(asked.words().get("region"))
                 .or(() -> Optional.ofNullable(asked.environment().get("AWS_REGION")))
                 .or(() -> Optional.ofNullable(asked.environment().get("AWS_DEFAULT_REGION")))
-                .orElseThrow(() -> new UserError("The bucket of the state has no region. Write it in the block s3:"
-                        + " region = \"eu-west-1\", or set AWS_REGION."));
+                .orElseThrow(() -> new UserError("No region is set for the state bucket. Add one to the s3 block, such as" + " region = \"eu-west-1\", or set AWS_REGION."));
         S3Settings settings = new S3Settings(
                 asked.word("bucket"), asked.key().replaceAll("^/+|/+$", ""), region, asked.address("endpoint"));
         return new S3Backend(

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Who asks. Found where every program of Amazon's looks first: {@code AWS_ACCESS_KEY_ID}, {@code AWS_SECRET_ACCESS_KEY} and {@code
- * AWS_SESSION_TOKEN}, else the profile {@code AWS_PROFILE} or {@code default} in {@code ~/.aws/credentials}.
+ * AWS credentials for signing requests. As in the AWS tools, they come from {@code AWS_ACCESS_KEY_ID}, {@code
+ * AWS_SECRET_ACCESS_KEY} and {@code AWS_SESSION_TOKEN}, or else from the profile {@code AWS_PROFILE} or {@code default}
+ * in {@code ~/.aws/credentials}.
  */
 record S3Credentials(String id, String secret, Optional<String> session) {
 
@@ -30,9 +31,7 @@ record S3Credentials(String id, String secret, Optional<String> session) {
         String found = words.getOrDefault("aws_access_key_id", "");
         String secret = words.getOrDefault("aws_secret_access_key", "");
         if (found.isEmpty() || secret.isEmpty()) {
-            throw new UserError("No credentials for the bucket of the state. Give them with AWS_ACCESS_KEY_ID and"
-                    + " AWS_SECRET_ACCESS_KEY, or in ~/.aws/credentials. Others can be turned into these by:"
-                    + " eval \"$(aws configure export-credentials --format env)\"");
+            throw new UserError("No credentials were found for the state bucket. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY," + " or add them to ~/.aws/credentials. To use another credential source, run:" + " eval \"$(aws configure export-credentials --format env)\"");
         }
         String session = words.getOrDefault("aws_session_token", "");
         return new S3Credentials(found, secret, Optional.of(session).filter(token -> !token.isEmpty()));
@@ -62,7 +61,7 @@ record S3Credentials(String id, String secret, Optional<String> session) {
         return words;
     }
 
-    /** Tells nothing that is secret. */
+    /** Omits the secret key and the session token. */
     @Override
     public String toString() {
         return "credentials of " + id;

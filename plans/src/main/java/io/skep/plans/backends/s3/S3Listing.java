@@ -11,9 +11,9 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * One page of what is in a bucket: the answer to ListObjectsV2.
+ * One page of a ListObjectsV2 response.
  *
- * @param further what to ask for the next page with; empty after the last
+ * @param further the token for requesting the next page; empty on the last page
  */
 record S3Listing(List<String> keys, Optional<String> further) {
     S3Listing {
@@ -25,7 +25,7 @@ record S3Listing(List<String> keys, Optional<String> further) {
         return new S3Listing(texts(xml, "Key"), further.stream().findFirst());
     }
 
-    /** The code of an error, such as {@code NoSuchBucket}; empty where the answer holds none. */
+    /** Returns the error code in a response, such as {@code NoSuchBucket}, or an empty string if there is none. */
     static String code(byte[] answer) {
         try {
             return texts(answer, "Code").stream().findFirst().orElse("");
@@ -48,7 +48,7 @@ record S3Listing(List<String> keys, Optional<String> further) {
                 }
             }
         } catch (XMLStreamException noXml) {
-            throw new IOException("the answer is no XML", noXml);
+            throw new IOException("the response is not valid XML", noXml);
         }
         return texts;
     }

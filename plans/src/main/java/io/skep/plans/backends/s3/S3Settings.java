@@ -4,10 +4,10 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Where the state is.
+ * The settings of an S3 backend.
  *
- * @param prefix of the keys, without slashes at its ends; may be empty
- * @param endpoint of a server that is not Amazon's; it is asked by path, {@code https://host/bucket/key}
+ * @param prefix the prefix of all object keys, without leading or trailing slashes; may be empty
+ * @param endpoint the URL of an S3-compatible server, which is addressed path-style: {@code https://host/bucket/key}
  */
 public record S3Settings(String bucket, String prefix, String region, Optional<URI> endpoint) {
 
@@ -15,7 +15,7 @@ public record S3Settings(String bucket, String prefix, String region, Optional<U
         return endpoint.orElseGet(() -> URI.create("https://" + bucket + ".s3." + region + ".amazonaws.com"));
     }
 
-    /** The beginning of every path: empty where the host's name has the bucket. */
+    /** Returns the prefix of every request path, which is empty if the bucket is part of the host name. */
     String bucketPath() {
         return endpoint.isPresent() ? endpoint.get().getPath().replaceAll("/+$", "") + "/" + bucket : "";
     }

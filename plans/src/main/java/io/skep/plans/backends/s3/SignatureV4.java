@@ -16,8 +16,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signature Version 4 of Amazon's services, as its specification "Signature Calculations for the Authorization Header: transferring payload
- * in a single chunk" says, with the words of its steps.
+ * Signs requests with AWS Signature Version 4, as specified in "Signature Calculations for the Authorization Header:
+ * transferring payload in a single chunk". Variable names follow the specification.
  */
 final class SignatureV4 {
     private static final DateTimeFormatter TIME =
@@ -33,11 +33,11 @@ final class SignatureV4 {
     }
 
     /**
-     * The headers to send beside those given, which are signed too.
+     * Returns the headers to add to a request. The signature also covers the given headers.
      *
-     * @param path encoded
-     * @param query not encoded
-     * @param headers among them {@code host}; names in lower case
+     * @param path the URL-encoded path
+     * @param query the query parameters, not encoded
+     * @param headers the request's headers with lowercase names, including {@code host}
      */
     SortedMap<String, String> headers(
             String method,
@@ -68,14 +68,17 @@ final class SignatureV4 {
         return added;
     }
 
-    /** The query as it is signed and sent. */
+    /** Returns the canonical query string, which is both signed and sent. */
     static String query(SortedMap<String, String> query) {
         return query.entrySet().stream()
                 .map(each -> encoded(each.getKey()) + "=" + encoded(each.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
-    /** A path as it is signed and sent: every character but letters, digits, {@code -._~} and {@code /} as its UTF-8 bytes. */
+    /**
+     * Returns the canonical path, which is both signed and sent. Every character except letters, digits, {@code -._~}
+     * and {@code /} is percent-encoded as UTF-8.
+     */
     static String path(String path) {
         return encoded(path).replace("%2F", "/");
     }
@@ -101,7 +104,7 @@ final class SignatureV4 {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has HmacSHA256", impossible);
+            throw new IllegalStateException("every Java runtime must provide HmacSHA256", impossible);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A state in a bucket of Amazon S3 or of anything that speaks its protocol and keeps to {@code If-None-Match}. */
+/** The S3 state backend, for Amazon S3 and any compatible server that honors {@code If-None-Match}. */
 @NullMarked
 package io.skep.plans.backends.s3;
 

@@ -33,7 +33,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out one step, in a thread of the executor's: notes that it begins, does it, notes what became of it. */
+/** Runs a step on an executor thread: journals its start, runs it with retries, and journals its outcome. */
 final class StepRunner {
     private static final RetryPolicy RETRIES =
             RetryPolicy.ofAttempts(5, Duration.ofSeconds(1)).exponential();
@@ -48,25 +48,25 @@ final class StepRunner {
     private final StopSignal stop;
     private final Collection<Resource> wanted;
 
-    /** How a step ended. */
+    /** The outcome of a step. */
     sealed interface Ending {
         PlannedStep step();
 
         record Done(PlannedStep step) implements Ending {}
 
         /**
-         * It failed.
+         * The step failed.
          *
-         * @param goal the word for how, where all was sent and the cluster ended elsewhere
-         * @param shortage what a cloud has no more of, where that is why
+         * @param goal the outcome identifier, if every request was sent but the cluster did not reach the desired state
+         * @param shortage the capacity that the cloud provider ran out of, if that caused the failure
          */
         record Failed(PlannedStep step, String error, Optional<String> goal, Optional<CapacityShortage> shortage)
                 implements Ending {}
 
-        /** Broken off: whether it was done is open. */
+        /** The step was interrupted and may or may not have taken effect. */
         record BrokenOff(PlannedStep step) implements Ending {}
 
-        /** The journal failed; nothing more may be done. */
+        /** Writing the journal failed, so no further step may run. */
         record Unrecorded(PlannedStep step, Throwable cause) implements Ending {}
     }
 
@@ -116,8 +116,8 @@ final class StepRunner {
     }
 
     /**
-     * Returns when the ends of all steps carried out so far are durable; where the journal fails, with the cause. Called by the executor
-     * when a thread has found no step to go on with, whose beginning would have seen to it.
+     * Waits until the outcomes of all steps so far are durable, and returns the cause if the journal fails. The
+     * executor calls this when a thread finds no next step, because starting one would have flushed the journal.
      */
     Optional<Throwable> settle() {
         try {
@@ -155,13 +155,16 @@ final class StepRunner {
                 if (!failed.retryable() || backoff.exhausted()) {
                     throw failed;
                 }
-                world.say("try " + backoff.attempt() + " of " + RETRIES.maxAttempts() + " failed: " + FailureMessage.of(failed));
+                world.say("attempt " + backoff.attempt() + " of " + RETRIES.maxAttempts() + " failed: " + FailureMessage.of(failed));
             }
             stop.interrupting(backoff::awaitNext);
         }
     }
 
-    /** A user's program may print any secret of the topology, not only those that this apply has resolved. */
+    /**
+     * Prints the output of a user's program. It may contain any secret of the topology, so all of them are redacted,
+     * not only those that this apply has resolved.
+     */
     private void show(List<String> output, StepContext world) {
         if (!output.isEmpty()) {
             wanted.forEach(resource -> redaction.learnSecretsIn(resource.spec(), sight.resolution()));
@@ -198,7 +201,10 @@ final class StepRunner {
         return ended(planned, error, start, cause);
     }
 
-    /** The journal says that it began and not how it ended, as after a crash: the next apply resumes this very act. */
+    /**
+     * Reports a failure without journaling it. As after a crash, the journal then shows the step as started, and the
+     * next apply resumes it.
+     */
     private Ending leftOpen(PlannedStep planned, Instant start, RemoteException cause) {
         return ended(planned, redaction.covered(FailureMessage.of(cause)), start, cause);
     }
@@ -212,7 +218,10 @@ final class StepRunner {
                 cause instanceof CapacityException full ? Optional.of(full.shortage()) : Optional.empty());
     }
 
-    /** The same when this very act is resumed after a crash or a lost connection, another for every new act. */
+    /**
+     * Returns an ID that stays the same when this step is resumed after a crash or a lost connection, and differs for
+     * every new operation.
+     */
     private String detachedId(PlannedStep planned) {
         long since =
                 book.recorded(planned.step().address()).map(ResourceState::since).orElse(0L);

@@ -33,23 +33,24 @@ import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * The JSON form of everything that is kept: a record is an object of its components, an address its text, a step, change or journal entry
- * an object whose only key names which one it is. The same content gives the same bytes. Reading is strict:
- * unknown, missing and doubled keys fail with a {@link tools.jackson.core.JacksonException}. Safe for any thread.
+ * Reads and writes the JSON of states, plans and journals. A record is an object of its components, and an address is a
+ * string. A step, change or journal entry is an object whose only key names its type. Equal content produces identical
+ * bytes. Reading is strict: unknown, missing and duplicate keys fail with a {@link
+ * tools.jackson.core.JacksonException}. Thread-safe.
  *
- * <p>Type names come from {@link StoredTypeNames} and from the resource types. A record component or enum constant that is renamed keeps
- * its stored name with {@code @JsonProperty}; {@code StoredNamesTest} fails if a stored name changes.
+ * <p>Type names come from {@link StoredTypeNames} and from the resource types. A record component or enum constant that
+ * is renamed keeps its stored name with {@code @JsonProperty}; {@code StoredNamesTest} fails if a stored name changes.
  */
 public final class StoredJson {
     private static final int LONGEST_NUMBER = 100_000;
 
-    /** By the names of steps: how a record is written is found out once, and not anew for every plan that is applied. */
+    /** Mappers cached by their step types, so that Jackson introspects each record once instead of once per apply. */
     private static final Map<SortedMap<String, Class<? extends Step>>, JsonMapper> MAPPERS = new ConcurrentHashMap<>();
 
     private final JsonMapper mapper;
     private final ObjectWriter writer;
 
-    /** The form in a state whose secrets have these digests, where the steps are those of these types. */
+    /** Creates a codec that writes secrets as the given digests and supports the steps of the given resource types. */
     public StoredJson(SecretDigest digests, ResourceTypes types) {
         mapper = MAPPERS.computeIfAbsent(types.acts(), StoredJson::mapper);
         writer = mapper.writer().withAttribute(ValueJsonWriter.class, ValueJsonWriter.stored(digests));
@@ -89,32 +90,32 @@ public final class StoredJson {
                 .build();
     }
 
-    /** The text of a record, on one line. */
+    /** Serializes a record on a single line. */
     public String text(Object content) {
         return writer.writeValueAsString(content);
     }
 
-    /** The text of a record for people to page through. */
+    /** Serializes a record with indentation, for people to read. */
     public String readable(Object content) {
         return writer.withDefaultPrettyPrinter().writeValueAsString(content);
     }
 
-    /** The tree of a record. */
+    /** Converts a record to a JSON tree. */
     public JsonNode tree(Object content) {
         return writer.valueToTree(content);
     }
 
-    /** The tree of a text; whatever is wrong with the text is a {@link tools.jackson.core.JacksonException}. */
+    /** Parses JSON text. Any invalid input throws a {@link tools.jackson.core.JacksonException}. */
     public JsonNode parse(String text) {
         try {
             return mapper.readTree(text);
         } catch (NumberFormatException beyondAllMeasure) {
-            // Jackson lets this one through where an exponent has too many digits.
+            // Jackson does not wrap this exception when an exponent has too many digits.
             throw new StreamConstraintsException("a number is too large: " + beyondAllMeasure.getMessage());
         }
     }
 
-    /** The record of a tree. */
+    /** Converts a JSON tree to a record. */
     public <T> T read(JsonNode tree, Class<T> form) {
         return mapper.treeToValue(tree, form);
     }
@@ -141,7 +142,7 @@ public final class StoredJson {
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
     private interface Named {}
 
-    /** Writes a value with the digests of the state that it is written for. */
+    /** Writes a value using the secret digests of the state that it belongs to. */
     private static final class DigestingWriter extends ValueSerializer<Value> {
         @Override
         public void serialize(Value value, JsonGenerator json, SerializationContext context) {

@@ -6,7 +6,7 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** From format 1, whose plans held changes only and knew one way to make something anew, to format 2. */
+/** Migrates a plan from format 1 to format 2. Format 1 held only changes and supported only one kind of replacement. */
 final class PlanMigrationV1 implements FormatMigration {
 
     @Override

@@ -8,8 +8,8 @@ import io.skep.plans.text.value.Value.Unique;
 import java.util.List;
 
 /**
- * Writes known values as YAML. Strings stand in double quotes, so that any reader of YAML, of whichever version, takes
- * them for strings; those of several lines are literal blocks where that is exact.
+ * Encodes known values as YAML. Strings are double-quoted so that parsers of every YAML version read them as strings. A
+ * multiline string becomes a literal block if that preserves it exactly.
  */
 public final class YamlEncoder {
 
@@ -24,7 +24,7 @@ public final class YamlEncoder {
         return text.yaml.append(plain ? "...\n" : "").toString();
     }
 
-    /** Writes a value at the place reached, and its further lines at an indent. */
+    /** Writes a value at the current position and indents its continuation lines. */
     private void write(Value value, int indent) {
         ValueLimits.text(yaml.length());
         switch (value) {
@@ -81,7 +81,9 @@ public final class YamlEncoder {
         });
     }
 
-    /** A literal block keeps these texts exactly: several lines, none of which needs an escape. */
+    /**
+     * Returns whether the text has several lines and needs no escapes, so that a literal block preserves it exactly.
+     */
     private static boolean isBlock(String text) {
         return text.indexOf('\n') >= 0
                 && text.codePoints().allMatch(letter -> letter == '\n' || isPrintable(letter))

@@ -3,8 +3,8 @@ package io.skep.plans.hcl.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over a scalar as written and as read side by side, to tell for each char of the value where it comes from: line
- * breaks and indents may have been folded, and escapes resolved.
+ * Maps each char of a scalar's parsed value to its offset in the source. The two can differ because the parser folds
+ * line breaks and indentation and resolves escapes.
  */
 final class YamlAlignment {
     private final String source;
@@ -20,9 +20,10 @@ final class YamlAlignment {
     }
 
     /**
-     * The offset in the source of each char of the value and of its end; null where the two do not fit together.
+     * Returns the source offset of each char of the value, followed by the offset of its end. Returns null if the value
+     * does not match the source.
      *
-     * @param quote the quote around the scalar, or NUL
+     * @param quote the quote character around the scalar, or NUL if there is none
      */
     static int @Nullable [] offsets(String value, String source, int start, int end, char quote) {
         return new YamlAlignment(source, start, end, quote).offsets(value);
@@ -61,7 +62,7 @@ final class YamlAlignment {
         return offsets;
     }
 
-    /** A backslash at the end of a line joins it with the next and stands for nothing. */
+    /** Skips escaped line breaks, which join two lines and add nothing to the value. */
     private void skipContinuations() {
         while (quote == '"' && (source.startsWith("\\\n", at) || source.startsWith("\\\r\n", at))) {
             at++;

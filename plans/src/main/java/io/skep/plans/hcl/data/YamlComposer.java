@@ -24,7 +24,7 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
  */
 public abstract class YamlComposer<T> {
 
-    /** Stops reading a file. The error is already in the diagnostics. */
+    /** Aborts reading a file. The error has already been added to the diagnostics. */
     public static final class YamlRejectedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -50,7 +50,7 @@ public abstract class YamlComposer<T> {
     private int size;
     private int aliased;
 
-    /** Creates a composer whose messages call the file by its {@code format}, such as "Compose". */
+    /** Creates a composer whose messages refer to the file by its {@code format}, such as "Compose". */
     protected YamlComposer(SourceFile source, Diagnostics diagnostics, String format, int maxDepth) {
         this.events = YamlInput.events(source.name(), source.text()).iterator();
         this.diagnostics = diagnostics;
@@ -71,7 +71,10 @@ public abstract class YamlComposer<T> {
     /** Builds a sequence; must call {@link #readItems} once. */
     protected abstract T sequence(CollectionStartEvent start, SourceRange range);
 
-    /** Rejects the alias at {@code range} if the values that aliases have added, or all values so far, are too many. */
+    /**
+     * Rejects the alias at {@code range} if the number of values added by aliases, or the total so far, exceeds the
+     * limit.
+     */
     protected abstract void checkAliasLimit(int aliasedValues, int allValues, SourceRange range);
 
     /** Returns the first event of the next document's root node, or empty at the end of the file. */
@@ -99,7 +102,7 @@ public abstract class YamlComposer<T> {
         int before = size++;
         SourceRange range = range(event);
         if (size > DataLimits.VALUES) {
-            throw reject("Too many values", "A " + format + " file may hold at most 250,000 values.", range);
+            throw reject("Too many values", "A " + format + " file may contain at most 250,000 values.", range);
         }
         return switch (event) {
             case AliasEvent alias -> resolve(alias, range);
@@ -108,7 +111,7 @@ public abstract class YamlComposer<T> {
                 T collection = collection(start, range);
                 yield anchor(start, collection, size - before);
             }
-            default -> throw new IllegalStateException("no value begins with " + event.getEventId());
+            default -> throw new IllegalStateException("a value cannot start with " + event.getEventId());
         };
     }
 
@@ -126,7 +129,7 @@ public abstract class YamlComposer<T> {
         Event event = events.next();
         for (; event.getEventId() != Event.ID.MappingEnd; event = events.next()) {
             if (!(event instanceof ScalarEvent scalar)) {
-                throw reject("Invalid key", "A key is plain text, not a mapping, list or alias.", range(event));
+                throw reject("Invalid key", "A key must be plain text, not a mapping, list or alias.", range(event));
             }
             T key = anchor(scalar, key(scalar, range(scalar)), 1);
             entries.accept(scalar, key, readNode(events.next()));
@@ -138,7 +141,7 @@ public abstract class YamlComposer<T> {
         return key.isPlain() && key.getValue().equals("<<");
     }
 
-    /** Reports an error and returns the exception that stops the reading. */
+    /** Reports an error and returns the exception that aborts reading. */
     protected final YamlRejectedException reject(String summary, String detail, SourceRange range) {
         diagnostics.error(summary, detail, range);
         return new YamlRejectedException();
@@ -164,7 +167,7 @@ public abstract class YamlComposer<T> {
         if (target == null) {
             throw reject(
                     "Unknown alias",
-                    "There is no complete value with the anchor \"&" + alias.getAlias() + "\" above this.",
+                    "The anchor \"&" + alias.getAlias() + "\" must be defined on a complete value before this alias.",
                     range);
         }
         aliased += target.size();

@@ -8,9 +8,9 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
-/** Says in plain words what the YAML parser did not like. */
+/** Translates the YAML parser's errors into plain explanations and source ranges. */
 final class YamlErrors {
-    private static final String ENTRY = "Each entry is written \"key: value\", with a space after the colon.";
+    private static final String ENTRY = "Write each entry as \"key: value\", with a space after the colon.";
 
     private static final Map<String, String> EXPLANATIONS = explanations();
 
@@ -23,7 +23,7 @@ final class YamlErrors {
         }
         String said = problem.getProblem();
         if (said.contains("mapping values are not allowed here") && lacksColon(source, line - 1)) {
-            return "On line " + (line - 1) + " a key is not followed by a colon. " + ENTRY;
+            return "The key on line " + (line - 1) + " is not followed by a colon. " + ENTRY;
         }
         for (Map.Entry<String, String> each : EXPLANATIONS.entrySet()) {
             if (said.contains(each.getKey())) {
@@ -46,7 +46,7 @@ final class YamlErrors {
         int line = problem.getProblemMark().map(Mark::getLine).orElse(0);
         return problem.getContextMark()
                 .filter(mark -> mark.getLine() != line)
-                .map(mark -> " What it belongs to begins on line " + (mark.getLine() + 1) + ".")
+                .map(mark -> " The enclosing construct starts on line " + (mark.getLine() + 1) + ".")
                 .orElse("");
     }
 
@@ -63,33 +63,33 @@ final class YamlErrors {
         return !text.isEmpty() && !text.startsWith("#") && !text.contains(":");
     }
 
-    /** From a part of the parser's message to an explanation; the first that fits counts. */
+    /** Maps fragments of the parser's messages to explanations. The first match wins. */
     private static Map<String, String> explanations() {
         Map<String, String> known = new LinkedHashMap<>();
         known.put(
                 "mapping values are not allowed here",
-                "A second \"key: value\" cannot begin here. Put text that contains \": \" in quotes, or check the indentation.");
-        known.put("could not find expected ':'", "Above this a key is not followed by a colon. " + ENTRY);
-        known.put("expected ',' or ']'", "In a list in brackets a comma or the closing \"]\" is missing before this.");
-        known.put("expected ',' or '}'", "In a mapping in braces a comma or the closing \"}\" is missing before this.");
+                "A second \"key: value\" cannot start here. Put text that contains \": \" in quotes, or check the indentation.");
+        known.put("could not find expected ':'", "A key above this line is not followed by a colon. " + ENTRY);
+        known.put("expected ',' or ']'", "The list is missing a comma or its closing \"]\" before this point.");
+        known.put("expected ',' or '}'", "The mapping is missing a comma or its closing \"}\" before this point.");
         known.put(
                 "expected <block end>",
-                "This does not fit the lines above it: check its indentation, and that a colon follows each key.");
+                "This line does not match the structure above it. Check its indentation, and that a colon follows each key.");
         known.put("found unexpected end of stream", "The file ends before the closing quote of a string.");
         known.put(
                 "found unknown escape character",
-                "This escape is not known. In double quotes write \"\\\\\" for a backslash.");
+                "This escape sequence is not valid. In double quotes, write \"\\\\\" for a backslash.");
         known.put(
                 "'\\t(TAB)' that cannot start any token",
-                "A tab cannot stand here. YAML allows only spaces for indentation.");
+                "A tab is not allowed here. YAML allows only spaces for indentation.");
         known.put(
                 "that cannot start any token",
-                "No value can begin with this character. Put text that begins with it in quotes.");
+                "An unquoted value cannot start with this character. Put the text in quotes.");
         known.put(
                 "sequence entries are not allowed here",
-                "A list entry (\"- \") cannot begin here. Put it on a line of its own.");
-        known.put("but found '<stream end>'", "The file ends where a value or a closing bracket must stand.");
-        known.put("undefined alias", "There is no anchor of that name above this.");
+                "A list item (\"- \") cannot start here. Put it on its own line.");
+        known.put("but found '<stream end>'", "The file ends where a value or a closing bracket is expected.");
+        known.put("undefined alias", "No anchor with that name is defined before this alias.");
         return known;
     }
 }

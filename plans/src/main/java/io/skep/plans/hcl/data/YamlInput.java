@@ -95,7 +95,10 @@ public final class YamlInput {
         return prepared;
     }
 
-    /** YAML allows tabs between tokens, but the parser rejects them. Replaces those with spaces, so values and positions stay. */
+    /**
+     * Replaces tabs between tokens with spaces, preserving values and positions. YAML allows such tabs, but the parser
+     * rejects them.
+     */
     private static String withoutSeparatingTabs(String text) {
         if (text.indexOf('\t') < 0) {
             return text;
@@ -121,19 +124,22 @@ public final class YamlInput {
                     default -> 0;
                 };
                 if (depth > DataLimits.DEPTH || count > MAX_TOKENS) {
-                    // The text is past the limits of its reader, which must be able to refuse it quickly.
+                    // The text exceeds the reader's limits. Stop scanning so that the reader can reject it quickly.
                     text.getChars(start, text.length(), result, start);
                     break;
                 }
             }
         } catch (YamlEngineException invalid) {
-            // The parser stops at the same place, and its caller reports the error.
+            // The parser will fail at the same position, and its caller reports the error.
             return new String(result);
         }
         return new String(result);
     }
 
-    /** Keeps the tabs that indent content, which are an error outside a flow collection or a scalar. */
+    /**
+     * Replaces all tabs with spaces except those that indent content, which are an error outside a flow collection or a
+     * scalar.
+     */
     private static char[] withIndentingTabsOnly(String text) {
         char[] result = text.replace('\t', ' ').toCharArray();
         if (FLOW_DOCUMENT.matcher(text).lookingAt()) {

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
-/** Finds where the characters of a scalar stand in the file: exactly, or else the scalar as a whole. */
+/**
+ * Maps the characters of a scalar to their positions in the file. Falls back to the whole scalar if there is no exact
+ * mapping.
+ */
 final class YamlPositions {
     private YamlPositions() {}
 
@@ -44,7 +47,10 @@ final class YamlPositions {
                 quote);
     }
 
-    /** In a {@code |} scalar each line is as written but for the indent. */
+    /**
+     * Returns the offsets for a {@code |} scalar, whose lines match the source except for indentation, or null on a
+     * mismatch.
+     */
     private static int @Nullable [] literalOffsets(String value, SourceRange range, SourceFile source) {
         int[] offsets = new int[value.length() + 1];
         int line = range.start().line() + 1;

@@ -10,7 +10,10 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Reads YAML 1.2 (core schema) with places. Reports at most one syntax error, but every duplicate key and wrong template. */
+/**
+ * Reads YAML 1.2 (core schema) with source positions. Reports at most one syntax error, but every duplicate key and
+ * invalid template.
+ */
 final class YamlReader {
     private YamlReader() {}
 
@@ -29,14 +32,14 @@ final class YamlReader {
             int at = offsets.charOf(problem.getPosition());
             diagnostics.error(
                     "Invalid YAML",
-                    "The character U+%04X may not stand in a YAML file.".formatted(problem.getCodePoint()),
+                    "The character U+%04X is not allowed in a YAML file.".formatted(problem.getCodePoint()),
                     source.range(at, Math.min(at + 1, source.text().length())));
         } catch (YamlEngineException problem) {
-            // The parser has a few complaints of its own making, which name no place.
+            // Some parser errors carry no position, so use that of the last event.
             int at = tree == null ? 0 : tree.reached();
             diagnostics.error(
                     "Invalid YAML",
-                    "What follows here cannot be understood. Check the indentation and the quotes.",
+                    "The YAML after this point cannot be parsed. Check the indentation and the quotes.",
                     source.range(at, at));
         } catch (YamlComposer.YamlRejectedException reported) {
             return new Document(source, body);

@@ -8,7 +8,10 @@ import io.skep.plans.text.SourceRange;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
-/** Tells numbers, booleans and null from text as the core schema of YAML 1.2 does (section 10.3.2); quoted is always text. */
+/**
+ * Resolves scalars to numbers, booleans, null or strings according to the YAML 1.2 core schema (section 10.3.2). Quoted
+ * scalars are strings.
+ */
 final class YamlScalars {
     private static final Pattern NULL = Pattern.compile("null|Null|NULL|~|");
     private static final Pattern TRUE = Pattern.compile("true|True|TRUE");
@@ -27,7 +30,7 @@ final class YamlScalars {
         this.diagnostics = diagnostics;
     }
 
-    /** A key is text, whatever it looks like. */
+    /** Returns a key as a string, even if it looks like another type. */
     Expression key(ScalarEvent scalar, SourceRange range) {
         return text(scalar, range);
     }
@@ -47,9 +50,8 @@ final class YamlScalars {
     void checkTag(String tag, String actual, SourceRange range) {
         if (!tag.equals(TAGS + actual)) {
             diagnostics.error(
-                    "Tag does not fit",
-                    "The tag \"" + tag.replace(TAGS, "!!")
-                            + "\" is not known or does not fit this value. Tags are not needed here.",
+                    "Invalid tag",
+                    "The tag \"" + tag.replace(TAGS, "!!") + "\" is unknown or does not match this value. Tags are not needed here.",
                     range);
         }
     }
@@ -67,7 +69,7 @@ final class YamlScalars {
         }
         if (NO_NUMBER.matcher(value).matches()) {
             diagnostics.error(
-                    "Not a number", "Infinity and \"not a number\" are not possible here. Put text in quotes.", range);
+                    "Not a number", "Infinity and NaN are not supported. If this is a string, put it in quotes.", range);
         }
         return DECIMAL.matcher(value).matches() ? decimal(value, range) : text(scalar, range);
     }
@@ -91,7 +93,7 @@ final class YamlScalars {
     private void outOfRange(SourceRange range) {
         diagnostics.error(
                 "Number out of range",
-                "Numbers may have up to " + DataLimits.DIGITS + " digits and exponents as large.",
+                "Numbers may have up to " + DataLimits.DIGITS + " digits, and exponents up to the same limit.",
                 range);
     }
 

@@ -38,15 +38,15 @@ final class YamlTree extends YamlComposer<Expression> {
                     && scalar.isPlain()
                     && scalar.getValue().isEmpty())) {
                 throw reject(
-                        "Several documents",
-                        "A topology file holds one YAML document, without further \"---\".",
+                        "Multiple documents",
+                        "A topology file must contain only one YAML document. Remove this \"---\".",
                         documentStart());
             }
         }
         return root;
     }
 
-    /** The offset of the last event that was read. */
+    /** Returns the offset of the last event that was read. */
     int reached() {
         return reached;
     }
@@ -88,7 +88,10 @@ final class YamlTree extends YamlComposer<Expression> {
         return new TupleConstructor(items, whole(range, items, end));
     }
 
-    /** Flow collections end with their bracket; block collections with their last value, before the blank lines that follow. */
+    /**
+     * Returns the range of a collection. A flow collection ends at its bracket. A block collection ends at its last
+     * value, excluding trailing blank lines.
+     */
     private SourceRange whole(SourceRange start, List<Expression> values, Event end) {
         SourceRange closing = range(end);
         if (closing.start().offset() < closing.end().offset()) {
@@ -102,7 +105,7 @@ final class YamlTree extends YamlComposer<Expression> {
         if (aliasedValues > DataLimits.ALIASED_VALUES) {
             throw reject(
                     "Too many aliases",
-                    "The aliases of this file stand for more than " + DataLimits.ALIASED_VALUES + " values.",
+                    "The aliases in this file expand to more than " + DataLimits.ALIASED_VALUES + " values.",
                     range);
         }
     }

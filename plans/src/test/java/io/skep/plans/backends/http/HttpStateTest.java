@@ -47,7 +47,7 @@ class HttpStateTest extends StateStoreContract {
     }
 
     @Test
-    void lost_answers_errors_and_others_writes_change_nothing() {
+    void journals_each_entry_once_despite_lost_responses_errors_and_conflicts() {
         BackendStateStore store = store();
         State state = store.begin("shop", "lineage");
         Journal journal = store.open(state, "shop", "plan");
@@ -60,7 +60,7 @@ class HttpStateTest extends StateStoreContract {
     }
 
     @Test
-    void a_server_that_cannot_keep_two_apart_is_refused() throws Exception {
+    void rejects_a_server_without_concurrency_control() throws Exception {
         try (StateServer blind = new StateServer(false, false);
                 StateServer careless = new StateServer(true, false)) {
             depot(careless, "token").add("state-0.json", new byte[0]);
@@ -76,7 +76,7 @@ class HttpStateTest extends StateStoreContract {
     }
 
     @Test
-    void a_foreign_document_a_newer_one_and_a_wrong_token_are_told() {
+    void reports_a_foreign_document_a_newer_format_and_an_invalid_token() {
         HttpBackend depot = depot(server, "token");
         server.keep("{\"version\": 4, \"serial\": 1, \"resources\": []}");
         assertThatThrownBy(() -> depot.names(""))

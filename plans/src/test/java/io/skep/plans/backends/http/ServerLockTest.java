@@ -79,7 +79,7 @@ class ServerLockTest {
 
     @ParameterizedTest
     @CsvSource({"true, stale-id", "false, unknown"})
-    void the_lock_of_another_machine_stays_until_it_is_forced(boolean described, String id) throws Exception {
+    void keeps_the_lock_of_another_machine_until_it_is_force_unlocked(boolean described, String id) throws Exception {
         try (StateServer server = new StateServer(false, true)) {
             server.describesLocks = described;
             hold(server, new ProcessIdentity("runner", "another-machine", "boot", "ids", 7, 1));

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 
-/** A server of one document by Terraform's verbs, which keeps to what it is told to keep to. */
+/** A mock server for Terraform's HTTP backend protocol, with configurable entity tags, locking and faults. */
 final class StateServer implements AutoCloseable {
     final boolean tags;
     final boolean locks;
@@ -46,7 +46,7 @@ final class StateServer implements AutoCloseable {
         return new HttpSettings(address, locks ? Optional.of(address) : Optional.empty(), "LOCK", "UNLOCK", "POST");
     }
 
-    /** The next writes end with these codes; 0 writes and loses the answer. */
+    /** Makes the next writes fail with these status codes. For 0, the write succeeds but its response is lost. */
     synchronized void fail(int... codes) {
         for (int code : codes) {
             failures.add(code);
@@ -57,7 +57,7 @@ final class StateServer implements AutoCloseable {
         documents.put("/shop", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Takes the lock for another process. */
+    /** Acquires the lock on behalf of another process. */
     synchronized void hold(String info) {
         holder = Optional.of(info.replaceFirst(".*\"ID\":\"([^\"]*)\".*", "$1"));
         holderInfo = info;
@@ -67,13 +67,13 @@ final class StateServer implements AutoCloseable {
         return holder.isPresent();
     }
 
-    /** Makes the next unlock requests fail, and the next lock requests succeed but answer with an error. */
+    /** Makes the next unlock requests fail, and the next lock requests take effect but respond with an error. */
     synchronized void failLocking(int unlocks, int lockAnswers) {
         failingUnlocks = unlocks;
         lostLockAnswers = lockAnswers;
     }
 
-    /** Where documents are. */
+    /** Returns the paths of the stored documents. */
     synchronized List<String> paths() {
         return List.copyOf(documents.keySet());
     }

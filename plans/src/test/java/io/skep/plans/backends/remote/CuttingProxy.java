@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands between a client and a server on this machine, and loses what it is told to lose. */
+/** A TCP proxy for a local server that drops responses and connections on demand. */
 public final class CuttingProxy implements AutoCloseable {
     private final int target;
     private final ServerSocket listening;
@@ -18,7 +18,7 @@ public final class CuttingProxy implements AutoCloseable {
     private final AtomicInteger lost = new AtomicInteger();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    /** In front of a port of this machine. */
+    /** Starts a proxy for a local port. */
     public CuttingProxy(int target) throws IOException {
         this.target = target;
         this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -29,22 +29,22 @@ public final class CuttingProxy implements AutoCloseable {
         return listening.getLocalPort();
     }
 
-    /** The server acts upon the next request, and its answer never arrives. */
+    /** Drops the next response, after the server has processed the request. */
     public void loseAnswer() {
         answersToLose.incrementAndGet();
     }
 
-    /** The next connections end before anything is sent. */
+    /** Closes the next connections before any data is sent. */
     public void refuse(int connections) {
         connectionsToRefuse.addAndGet(connections);
     }
 
-    /** How many answers were lost so far. */
+    /** Returns the number of responses dropped so far. */
     public int lost() {
         return lost.get();
     }
 
-    /** Ends every connection there is. */
+    /** Closes all open connections. */
     public void cutAll() {
         open.forEach(CuttingProxy::end);
     }
@@ -69,7 +69,7 @@ public final class CuttingProxy implements AutoCloseable {
                 Thread.ofVirtual().start(() -> pass(client, server, false));
                 Thread.ofVirtual().start(() -> pass(server, client, true));
             } catch (IOException closed) {
-                // Then the loop ends; else the next one may come.
+                // The loop ends if the server socket was closed. Otherwise, accept the next connection.
             }
         }
     }

@@ -4,7 +4,7 @@ import io.skep.plans.apply.Pace;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The machine's own time, without its pauses: what is tried again is tried again soon. */
+/** A real-time clock that shortens every pause to a few milliseconds, so that tests retry quickly. */
 public final class EagerPace implements Pace {
     @Override
     public Instant now() {

@@ -8,11 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Programs that tests start. */
+/** Runs external programs for tests. */
 public final class Program {
     private Program() {}
 
-    /** What a program prints; fails where it ends with another code than 0. */
+    /** Runs a command and returns its output. Throws if the exit code is not 0. */
     public static String output(List<String> words) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -22,14 +22,14 @@ public final class Program {
         return said;
     }
 
-    /** A port that is free now. */
+    /** Returns a port that is currently free. */
     public static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    /** Waits until something listens there. */
+    /** Waits until a local port accepts connections. Throws if the process exits or a minute passes first. */
     public static void awaitListening(int port, Process process) throws InterruptedException {
         for (int tries = 0; tries < 300; tries++) {
             try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -44,7 +44,7 @@ public final class Program {
         throw new IllegalStateException("the server on port " + port + " did not start");
     }
 
-    /** Ends a program, and is patient with it. */
+    /** Stops a process, and kills it if it has not exited after 20 seconds. */
     public static void end(Process process) throws InterruptedException {
         process.destroy();
         if (!process.waitFor(20, TimeUnit.SECONDS)) {

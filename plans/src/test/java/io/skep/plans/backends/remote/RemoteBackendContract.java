@@ -12,10 +12,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** What every depot promises. */
+/** The tests that every {@link RemoteBackend} must pass. */
 public abstract class RemoteBackendContract {
 
-    /** Another connection to the same, at first empty, depot. */
+    /** Returns a new client for the backend under test, which is initially empty. */
     protected abstract RemoteBackend depot() throws Exception;
 
     private static byte[] bytes(String text) {
@@ -23,7 +23,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void of_two_that_are_added_under_one_name_the_first_stays() throws Exception {
+    void keeps_the_first_of_two_entries_created_with_the_same_name() throws Exception {
         RemoteBackend one = depot();
         RemoteBackend other = depot();
 
@@ -35,7 +35,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void of_many_who_add_one_name_at_once_exactly_one_is_told_that_he_did() throws Exception {
+    void exactly_one_concurrent_creation_of_a_name_succeeds() throws Exception {
         try (ExecutorService many = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int round = 0; round < 5; round++) {
                 String name = "lock-" + round + ".json";
@@ -60,7 +60,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void what_is_put_is_there_at_once_and_in_place_of_what_was() throws Exception {
+    void put_replaces_an_entry_and_is_visible_immediately() throws Exception {
         RemoteBackend depot = depot();
         depot.put("beat-1", bytes("then"));
         depot.put("beat-1", bytes("now"));
@@ -70,7 +70,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void names_are_found_by_how_they_begin() throws Exception {
+    void lists_entries_by_prefix() throws Exception {
         RemoteBackend depot = depot();
         for (String name : List.of("j-1/0", "j-1/1", "j-1/2", "j-1/3", "j-1/4", "j-10/0", "state-1")) {
             depot.add(name, bytes(name));
@@ -86,7 +86,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void what_is_removed_is_gone_and_may_be_added_again() throws Exception {
+    void a_removed_entry_can_be_created_again() throws Exception {
         RemoteBackend depot = depot();
         depot.add("free-1", new byte[0]);
         depot.remove(List.of("free-1", "never-there"));
@@ -97,7 +97,7 @@ public abstract class RemoteBackendContract {
     }
 
     @Test
-    void nothing_and_every_byte_can_be_kept() throws Exception {
+    void stores_empty_and_binary_content() throws Exception {
         byte[] all = new byte[256 * 40];
         for (int at = 0; at < all.length; at++) {
             all[at] = (byte) at;

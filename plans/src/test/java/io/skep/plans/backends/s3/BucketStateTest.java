@@ -51,7 +51,7 @@ class BucketStateTest extends StateStoreContract {
 
     @ParameterizedTest
     @EnumSource
-    void whatever_goes_wrong_with_a_write_it_is_journaled_once(StrictBucket.Fault fault) {
+    void journals_each_entry_once_despite_a_write_fault(StrictBucket.Fault fault) {
         BackendStateStore store = store();
         State state = store.begin("shop", "lineage");
         bucket.fail(fault);
@@ -68,7 +68,7 @@ class BucketStateTest extends StateStoreContract {
     }
 
     @Test
-    void a_place_that_stays_silent_is_given_up_and_told() {
+    void reports_a_backend_that_stays_unavailable() {
         BackendStateStore store = store();
         State state = store.begin("shop", "lineage");
         Journal journal = store.open(state, "shop", "plan");
@@ -83,7 +83,7 @@ class BucketStateTest extends StateStoreContract {
     }
 
     @Test
-    void a_holder_that_is_silent_for_longer_than_its_lease_is_followed_and_writes_nothing_more() throws Exception {
+    void a_holder_whose_lease_expired_is_replaced_and_cannot_write() throws Exception {
         BackendStateStore frozen = store();
         State state = frozen.begin("shop", "lineage");
         try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {

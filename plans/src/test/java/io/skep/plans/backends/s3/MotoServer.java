@@ -6,7 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Moto's imitation of S3, which looks at no signature. */
+/** A running Moto S3 emulator. Moto does not verify signatures. */
 record MotoServer(Process process, int port) {
 
     static MotoServer start() throws IOException, InterruptedException {
@@ -19,7 +19,7 @@ record MotoServer(Process process, int port) {
             Program.awaitListening(port, process);
         } catch (IllegalStateException failed) {
             throw new IllegalStateException(
-                    "Moto did not start; to see why and how to get it, type: bin/moto.sh " + port, failed);
+                    "Moto did not start. To see why and how to install it, run: bin/moto.sh " + port, failed);
         }
         return new MotoServer(process, port);
     }

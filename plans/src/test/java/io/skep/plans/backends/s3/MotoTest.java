@@ -63,7 +63,7 @@ class MotoTest extends RemoteBackendContract {
     }
 
     @Test
-    void after_a_lost_answer_the_name_is_taken() throws Exception {
+    void an_entry_exists_after_its_response_was_lost() throws Exception {
         try (CuttingProxy proxy = new CuttingProxy(server.port())) {
             S3Backend distant = new S3Backend(server.settings(bucket, proxy.port()), CREDENTIALS, WEB, new EagerPace());
             distant.add("state-0.json", new byte[0]);
@@ -77,7 +77,7 @@ class MotoTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_missing_bucket_is_told() {
+    void reports_a_missing_bucket() {
         S3Backend nowhere = new S3Backend(server.settings("nowhere", server.port()), CREDENTIALS, WEB, new EagerPace());
 
         assertThatThrownBy(() -> nowhere.names(""))

@@ -31,7 +31,7 @@ class S3CredentialsTest {
     }
 
     @Test
-    void the_environment_counts_more_than_the_file() throws Exception {
+    void prefers_the_environment_to_the_file() throws Exception {
         file();
         Map<String, String> environment = Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "CANARY");
 
@@ -42,7 +42,7 @@ class S3CredentialsTest {
     }
 
     @Test
-    void a_profile_is_found_in_the_file() throws Exception {
+    void reads_a_profile_from_the_file() throws Exception {
         file();
 
         assertThat(S3Credentials.find(Map.of(), home))
@@ -52,7 +52,7 @@ class S3CredentialsTest {
     }
 
     @Test
-    void without_any_it_is_told_where_to_give_them() throws Exception {
+    void explains_how_to_provide_missing_credentials() throws Exception {
         assertThatThrownBy(() -> S3Credentials.find(Map.of(), home))
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("AWS_ACCESS_KEY_ID");

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The examples of Amazon's specification. */
+/** Verifies the examples in the AWS specification. */
 class SignatureV4Test {
     private static final Instant NOW = Instant.parse("2013-05-24T00:00:00Z");
     private static final String HOST = "examplebucket.s3.amazonaws.com";
@@ -54,7 +54,7 @@ class SignatureV4Test {
     }
 
     @Test
-    void a_session_is_sent_and_signed() {
+    void sends_and_signs_a_session_token() {
         SignatureV4 temporary = new SignatureV4(new S3Credentials("id", "secret", Optional.of("token")), "eu-west-1");
 
         Map<String, String> headers =
@@ -65,7 +65,7 @@ class SignatureV4Test {
     }
 
     @Test
-    void every_unusual_character_is_encoded() {
+    void encodes_special_characters_in_a_path() {
         assertThat(SignatureV4.path("/a b*c~d+e/\u00e9")).isEqualTo("/a%20b%2Ac~d%2Be/%C3%A9");
     }
 }

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 
 /**
- * A bucket that is stricter than a fake usually is: it refuses a wrong signature and an old time, lists three keys a page, and keeps to
- * conditions. It can be told what to do wrong.
+ * A strict mock S3 bucket. It rejects invalid signatures and stale timestamps, lists three keys per page, and honors
+ * conditional writes. Tests can inject faults.
  */
 final class StrictBucket implements AutoCloseable {
     static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", Optional.of("session"));
@@ -37,13 +37,13 @@ final class StrictBucket implements AutoCloseable {
     private final List<String> asked = new ArrayList<>();
     private boolean keepsConditions = true;
 
-    /** What may go wrong with one writing request. */
+    /** A fault that affects one write request. */
     enum Fault {
-        /** It is acted upon, but the connection ends without an answer. */
+        /** The write takes effect, but the connection closes without a response. */
         ANSWER_LOST,
-        /** 503, and nothing is done. */
+        /** The server responds with 503 and writes nothing. */
         SLOW_DOWN,
-        /** 409 although nothing is there: two at once, of which none was taken. */
+        /** The server responds with 409 although the object does not exist, as when two concurrent writes both fail. */
         CONFLICT
     }
 

@@ -38,7 +38,7 @@ class StrictBucketTest extends RemoteBackendContract {
     }
 
     @Test
-    void keys_lie_below_the_prefix() throws Exception {
+    void stores_objects_under_the_prefix() throws Exception {
         depot().add("state-1.json", new byte[] {1});
 
         assertThat(bucket.objects()).containsKeys("shop one/state-1.json", "shop one/conditional-writes");
@@ -46,7 +46,7 @@ class StrictBucketTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_server_that_does_not_keep_to_conditions_is_refused_before_anything_is_written() {
+    void rejects_a_server_that_ignores_conditions_before_writing_state() {
         bucket.ignoreConditions();
 
         assertThatThrownBy(() -> depot().add("state-1.json", new byte[0]))
@@ -57,7 +57,7 @@ class StrictBucketTest extends RemoteBackendContract {
     }
 
     @Test
-    void what_may_pass_can_be_tried_again_and_what_may_not_is_told() throws Exception {
+    void distinguishes_transient_failures_from_permanent_ones() throws Exception {
         RemoteBackend depot = depot();
         depot.add("first", new byte[0]);
         for (StrictBucket.Fault fault : StrictBucket.Fault.values()) {
@@ -77,21 +77,21 @@ class StrictBucketTest extends RemoteBackendContract {
     }
 
     @Test
-    void a_missing_bucket_is_no_empty_state() {
+    void does_not_treat_a_missing_bucket_as_an_empty_state() {
         S3Settings elsewhere =
                 new S3Settings("nowhere", "", "eu-west-1", bucket.settings().endpoint());
         RemoteBackend depot = depot(elsewhere, StrictBucket.CREDENTIALS);
 
         assertThatThrownBy(() -> depot.names(""))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("no bucket nowhere");
+                .hasMessageContaining("bucket nowhere does not exist");
         assertThatThrownBy(() -> depot.read("x"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("no bucket nowhere");
+                .hasMessageContaining("bucket nowhere does not exist");
     }
 
     @Test
-    void amazons_own_buckets_are_asked_by_name() {
+    void addresses_aws_buckets_by_host_name() {
         S3Settings own = new S3Settings("hives", "shop", "eu-west-1", Optional.empty());
 
         assertThat(own.address()).hasToString("https://hives.s3.eu-west-1.amazonaws.com");

@@ -31,7 +31,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a state may rely on wherever it is kept; sealed, so that what lies there is never its text. */
+/**
+ * The tests that the state store must pass on every backend. The state is encrypted, so the backend never holds
+ * plaintext.
+ */
 public abstract class StateStoreContract {
     protected static final Duration LEASE = Duration.ofSeconds(60);
 
@@ -47,7 +50,7 @@ public abstract class StateStoreContract {
 
     protected final FakePace pace = new FakePace();
 
-    /** The place, as another process would reach it; at first nothing is there. */
+    /** Returns a new client for the backend, as another process would have. The backend is initially empty. */
     protected abstract Backend shelf();
 
     protected final BackendStateStore store() {
@@ -63,7 +66,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void a_state_begins_once() {
+    void initializes_a_state_only_once() {
         assertThat(store().load()).isEmpty();
         State state = begun();
 
@@ -72,7 +75,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void what_was_journaled_counts_before_the_journal_is_closed_and_after() {
+    void loads_journaled_entries_before_and_after_the_journal_is_closed() {
         Journal journal = store().open(begun(), "shop", "plan");
         journal.append(List.of(BEGUN));
         assertThat(now().recorded(HOST).orElseThrow().pending()).isTrue();
@@ -86,7 +89,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void after_a_kill_the_next_apply_goes_on_from_what_was_journaled() {
+    void resumes_from_the_journal_after_a_crash() {
         store().open(begun(), "shop", "plan").append(List.of(BEGUN));
         State left = now();
 
@@ -97,7 +100,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void nothing_that_lies_there_can_be_read() {
+    void stores_only_encrypted_content() {
         Journal journal = store().open(begun(), "shop", "plan");
         journal.append(List.of(BEGUN, SETTLED));
         journal.close(now());
@@ -109,7 +112,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void generated_keys_reach_another_checkout_encrypted_and_leave_with_their_host(
+    void shares_generated_keys_encrypted_and_deletes_them_with_their_host(
             @TempDir Path first, @TempDir Path second) throws Exception {
         BackendStateStore store = checkout(first);
         try (StateLock _ = store.lock("apply", Duration.ZERO)) {
@@ -159,7 +162,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void of_two_who_open_the_same_serial_one_is_refused() {
+    void rejects_a_second_journal_for_the_same_serial() {
         State state = begun();
         store().open(state, "shop", "plan");
 
@@ -167,7 +170,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void a_replaced_state_has_the_next_serial_and_an_old_one_replaces_nothing() {
+    void replace_increments_the_serial_and_rejects_a_stale_state() {
         State old = begun();
         State changed = store().replace(old, old.with(ResourceState.settled(HOST, SPEC, Entries.NONE, new TreeSet<>())));
 
@@ -177,7 +180,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void one_holds_the_lock_and_the_other_is_told_who() throws Exception {
+    void reports_the_lock_holder_to_a_second_process() throws Exception {
         try (StateLock _ = store().lock("apply", Duration.ZERO)) {
             assertThatThrownBy(() -> store().lock("plan", Duration.ofSeconds(3)))
                     .isInstanceOf(StateLockedException.class)
@@ -189,7 +192,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void whose_lock_was_broken_writes_nothing_more() throws Exception {
+    void rejects_writes_after_a_forced_unlock() throws Exception {
         State state = begun();
         BackendStateStore frozen = store();
         try (StateLock _ = frozen.lock("apply", Duration.ZERO)) {
@@ -212,7 +215,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void some_generations_stay() {
+    void retains_only_the_latest_generations() {
         State state = begun();
         for (int round = 0; round < 5; round++) {
             state = store().replace(state, state);
@@ -225,7 +228,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void a_snapshot_of_a_newer_skep_is_refused() {
+    void rejects_a_snapshot_from_a_newer_skep() {
         begun();
         String name = ObjectName.SNAPSHOT.of(0);
         String newer = new String(shelf().read(name).orElseThrow(), StandardCharsets.UTF_8)
@@ -236,7 +239,7 @@ public abstract class StateStoreContract {
     }
 
     @Test
-    void what_somebody_swapped_or_changed_there_is_refused() {
+    void rejects_a_swapped_or_tampered_snapshot() {
         State state = store().replace(begun(), now());
         store().replace(state, state);
         byte[] older = shelf().read(ObjectName.SNAPSHOT.of(1)).orElseThrow();

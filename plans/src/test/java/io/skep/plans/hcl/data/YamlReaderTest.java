@@ -54,7 +54,7 @@ class YamlReaderTest {
     }
 
     @Test
-    void every_value_knows_its_place() {
+    void records_the_source_range_of_every_value() {
         String yaml = "a: é ${x}\nb: |\n  one\n    two ${y}\nc: \"\\t${z}\"\nd: [1,\n  2]\ne:\n  f: 1\n\n\n";
         Body body = Data.read("t.yaml", yaml);
         assertThat(inner(body, "a")).hasToString("t.yaml:1:8");
@@ -73,13 +73,13 @@ class YamlReaderTest {
     }
 
     @Test
-    void places_are_right_behind_characters_of_two_chars() {
+    void positions_are_correct_after_a_surrogate_pair() {
         Body body = Data.read("t.yaml", "x: 😀\ny: z\n");
         assertThat(body.attribute("y").orElseThrow().nameRange()).hasToString("t.yaml:2:1");
     }
 
     @Test
-    void an_alias_stands_for_its_anchors_value() {
+    void resolves_an_alias_to_its_anchored_value() {
         assertThat(Shown.of(Data.read("t.yaml", "a: &l [1, 2]\nb: *l\n"))).isEqualTo("a = [1, 2]; b = [1, 2]");
     }
 
@@ -94,30 +94,30 @@ class YamlReaderTest {
             quoteCharacter = '\0',
             value = {
                 "a:|\tb: 1        ## 2:1-2 Invalid YAML      ## indented with a tab",
-                "a:|  b 1|  c: 2  ## 3:4-5 Invalid YAML      ## On line 2 a key is not followed by a colon",
+                "a:|  b 1|  c: 2  ## 3:4-5 Invalid YAML      ## The key on line 2 is not followed by a colon",
                 "a: b: c          ## 1:5-6 Invalid YAML      ## in quotes",
                 "a: [1, 2|b: 3    ## 2:2-3 Invalid YAML      ## closing \"]\"",
                 "a: {b: 1         ## 2:1-1 Invalid YAML      ## closing \"}\"",
                 "a: \"x           ## 2:1-1 Invalid YAML      ## closing quote",
-                "a:|  b: 1| c: 2  ## 3:2-3 Invalid YAML      ## check its indentation",
+                "a:|  b: 1| c: 2  ## 3:2-3 Invalid YAML      ## Check its indentation",
                 "a: @x            ## 1:4-5 Invalid YAML      ## in quotes",
                 "a: \"\\q\"       ## 1:6-7 Invalid YAML      ## escape",
                 "a: x\u0001y      ## 1:5-6 Invalid YAML      ## U+0001",
                 "a: 1|a: 2        ## 2:1-2 Duplicate key     ## already on line 1",
                 "a:|  b: 1|  b: 2 ## 3:3-4 Duplicate key     ## already on line 2",
                 "- 1              ## 1:1-4 Mapping expected  ## A topology is a mapping",
-                "a: 1|---|b: 2    ## 2:1-4 Several documents ## one YAML document",
+                "a: 1|---|b: 2    ## 2:1-4 Multiple documents ## one YAML document",
                 "a: *x            ## 1:4-6 Unknown alias     ## &x",
                 "a: &a [*a]       ## 1:8-10 Unknown alias    ## &a",
                 "<<: 1            ## 1:1-3 Merge key         ## merge()",
                 "? [a]|: 1        ## 1:3-4 Invalid key       ## plain text",
-                "a: !foo 1        ## 1:4-10 Tag does not fit ## !foo",
+                "a: !foo 1        ## 1:4-10 Invalid tag      ## !foo",
                 "a: .inf          ## 1:4-8 Not a number      ## quotes",
                 "a: 1e9999        ## 1:4-10 Number out of range ## exponents",
                 "a: x ${y         ## 1:6-8 Unclosed template sequence ## closing brace",
                 "\"${x}\": 1      ## 1:1-7 Template as a name ## plain text",
             })
-    void a_mistake_is_reported_with_its_place_and_in_plain_words(String text, String brief, String part) {
+    void reports_an_error_with_its_range_and_an_explanation(String text, String brief, String part) {
         List<Diagnostic> problems = Data.problems("t.yaml", text.replace("|", "\n") + "\n");
         assertThat(problems).extracting(Data::brief).containsExactly(brief);
         assertThat(problems.getFirst().detail()).contains(part);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/reference/hcl-library.md work. */
+/** Verifies the examples in docs/reference/hcl-library.md. */
 class GuideTest {
     record Host(@HclLabel String name, String image, List<Disk> disk) {}
 
@@ -41,7 +41,7 @@ class GuideTest {
     }
 
     @Test
-    void the_rows_of_the_table_are_so() throws IOException {
+    void the_table_rows_match_the_mapper_output() throws IOException {
         List<String> rows =
                 guide().lines().filter(line -> line.startsWith("| `b \"")).toList();
         assertThat(rows).hasSize(2);

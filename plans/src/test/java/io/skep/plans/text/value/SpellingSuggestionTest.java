@@ -13,7 +13,7 @@ class SpellingSuggestionTest {
 
     @ParameterizedTest
     @CsvSource({"pln, plan", "plna, plan", "aply, apply", "destory, destroy", "vresion, version", "shwo, show"})
-    void a_slip_of_the_fingers_is_understood(String typed, String meant) {
+    void suggests_the_intended_name_for_a_typo(String typed, String meant) {
         assertThat(NameSuggester.closest(typed, COMMANDS)).contains(meant);
     }
 
@@ -24,7 +24,7 @@ class SpellingSuggestionTest {
     }
 
     @Test
-    void the_nearest_of_several_is_taken() {
+    void suggests_the_closest_of_several_candidates() {
         assertThat(NameSuggester.closest("plans", List.of("place", "plan"))).contains("plan");
     }
 }

@@ -7,33 +7,35 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Settings that {@code hardening = "cis"} asks of an engine, as the CIS Docker Benchmark wants them. Only those that a swarm goes on with and that
- * need nothing else: docs/guides/audit.md tells which are left out, and why.
+ * The engine settings that {@code hardening = "cis"} applies, following the CIS Docker Benchmark. Includes only
+ * settings that work in a swarm and have no prerequisites. docs/guides/audit.md explains which are omitted and why.
  */
 public final class Hardening {
 
     public static final String ATTRIBUTE = "hardening";
     public static final String CIS = "cis";
 
-    /** What is asked, under its names in daemon.json. */
+    /** The hardened settings, keyed by their names in daemon.json. */
     public static final Entries SETTINGS = Entries.of(Map.of(
             "icc", Values.bool(false),
             "log-level", Values.text("info"),
             "no-new-privileges", Values.bool(true),
             "userland-proxy", Values.bool(false)));
 
-    /** What is wrong where these settings cannot be laid under the options: part of them would be lost, or a secret be shown. */
+    /**
+     * The error for options that cannot be merged with these settings without losing some of them or revealing a
+     * secret.
+     */
     public static final String UNFIT =
-            "hardening needs to be known before anything is applied, and options with it; write the keys of options"
-                    + " one by one, where only a key's own value may be an output or a secret";
+            "hardening and options must be known before apply. List the keys of options individually;" + " only the value of a key may be an output or a secret";
 
     private static final String OPTIONS = "options";
 
     private Hardening() {}
 
     /**
-     * A spec with these settings among its options where it asks for them; what is written there itself counts. Where that cannot be done the
-     * spec still has the attribute: {@link #UNFIT}.
+     * Merges the hardened settings into the options of a spec that enables hardening. Explicit options take precedence.
+     * If merging is impossible, the returned spec keeps the attribute; see {@link #UNFIT}.
      */
     public static Entries under(Entries spec) {
         Value written = spec.get(OPTIONS);
@@ -46,8 +48,9 @@ public final class Hardening {
     }
 
     /**
-     * The settings that go with what is written. An engine that may not write rules of the firewall does not start with {@code icc = false},
-     * and without its proxy nobody reaches a published port there.
+     * Returns the hardened settings that are compatible with the given options. An engine that may not write firewall
+     * rules does not start with {@code icc = false}, and its published ports are unreachable without the userland
+     * proxy.
      */
     private static Entries beside(Entries options) {
         boolean rules = Values.boolOf(options, "iptables").orElse(true)
@@ -55,7 +58,10 @@ public final class Hardening {
         return rules ? SETTINGS : SETTINGS.with("icc", Value.NOTHING).with("userland-proxy", Value.NOTHING);
     }
 
-    /** What the spec of an engine asks of daemon.json, under the names there, whoever wrote it: the topology or this class. */
+    /**
+     * Returns the daemon.json settings that an engine's spec requests, whether they come from the topology or from
+     * hardening.
+     */
     public static Entries asked(Entries spec) {
         TreeMap<String, Value> asked =
                 new TreeMap<>(Values.entriesOf(spec, OPTIONS).entries());

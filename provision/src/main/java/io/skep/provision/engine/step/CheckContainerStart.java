@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits for the engine of a host that was rebooted, and starts a container on it.
+ * Waits for the engine of a rebooted host and starts a test container on it.
  *
- * @param address the node that must not take tasks again before that. As one of the node's steps, the check is repeated until it has passed.
+ * @param address the node, which must not accept tasks until the check passes. The check is one of the node's steps, so
+ *     it is repeated until then.
  */
 public record CheckContainerStart(Address address) implements Step {
 
@@ -31,7 +32,7 @@ public record CheckContainerStart(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Check that " + address.label() + " starts containers";
+        return "Check that " + address.label() + " can start containers";
     }
 
     @Override
@@ -41,17 +42,20 @@ public record CheckContainerStart(Address address) implements Step {
 
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
-        verify(EngineHost.of(world, address.as(EngineType.KIND)), "it was restarted");
+        verify(EngineHost.of(world, address.as(EngineType.KIND)), "the host was rebooted");
         return Entries.NONE;
     }
 
-    /** @param event what happened to the host, as a clause for messages */
+    /**
+     * Waits for the engine and fails if it cannot start a container.
+     *
+     * @param event what happened to the host, as a clause for messages
+     */
     static void verify(EngineHost host, String event) throws RemoteException, InterruptedException {
         awaitEngine(host, event);
         Optional<String> failure = ContainerCheck.failure(host, List.of());
         if (failure.isPresent()) {
-            throw new UserError(host.name() + ": Docker Engine starts no container since " + event + ": "
-                    + failure.get() + ". Fix the host, then run skep apply");
+            throw new UserError(host.name() + ": Docker Engine cannot start containers after " + event + ": " + failure.get() + ". Fix the host, then run `skep apply`");
         }
     }
 
@@ -60,21 +64,22 @@ public record CheckContainerStart(Address address) implements Step {
         for (Optional<String> why = away(host); why.isPresent(); why = away(host)) {
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        host.name() + " is not back " + LIMIT.toMinutes()
-                                + " minutes after " + event + ": " + why.get()
-                                + ". Look at its console, and run skep apply",
+                        host.name() + " is still unavailable " + LIMIT.toMinutes() + " minutes after " + event + ": " + why.get() + ". Check its console, then run `skep apply`",
                         false);
             }
         }
     }
 
-    /** Why it is not back; a system on its way down or up may refuse in any manner. */
+    /**
+     * Returns why the host is unavailable, or empty if its engine is running. Any error counts, because a host that is
+     * shutting down or booting can fail in many ways.
+     */
     private static Optional<String> away(EngineHost host) throws InterruptedException {
         try {
             if (host.connection().download(SystemPatches.REBOOTING).isPresent()) {
                 return Optional.of("it did not shut down");
             }
-            return host.status().works() ? Optional.empty() : Optional.of("its engine does not run");
+            return host.status().works() ? Optional.empty() : Optional.of("its engine is not running");
         } catch (RemoteException | UserError refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
         }

@@ -16,10 +16,11 @@ import io.skep.provision.facts.HostFacts;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Brings the packages around an engine up to date, starts the host anew where that is due, and waits for its engine. The level is written on the host
- * last: what was broken off is done again, what was finished never.
+ * Upgrades a host's packages other than the engine, reboots the host if required, and waits for its engine. The patch
+ * level is written to the host last, so an interrupted upgrade is repeated and a completed one is not.
  *
- * @param first whether the engine is new to the state: no drain and no order of managers is planned for it, so one in a swarm is left for the next plan
+ * @param first whether the engine is new to the state. The plan then has no drain or manager ordering for it, so a host
+ *     that is already in a swarm is left for the next plan.
  */
 public record PatchSystem(Address address, Entries spec, boolean first) implements Step {
 
@@ -30,7 +31,7 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
 
     @Override
     public String title() {
-        return "Upgrade the system's packages on " + address.label();
+        return "Upgrade the system packages on " + address.label();
     }
 
     @Override
@@ -46,8 +47,7 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
                         .answers()
                         .filter(engine -> engine.swarm().equals("inactive"))
                         .isEmpty()) {
-            world.say("warning: " + host.name()
-                    + " is in a swarm already; the next apply upgrades its packages, in its turn");
+            world.say("warning: " + host.name() + " is already in a swarm, so the next apply will upgrade its packages in rolling order");
             return Entries.NONE;
         }
         upgrade(host);
@@ -55,12 +55,12 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
         boolean due = reboot.equals("always")
                 || host.connection().look(SystemPatches.OUTDATED).ok();
         if (due && reboot.equals("never")) {
-            world.say("warning: " + host.name() + " goes on with what was replaced until it is started anew");
+            world.say("warning: " + host.name() + " keeps running the old software until it is rebooted");
         } else if (due) {
-            world.say("note: starting " + host.name() + " anew");
+            world.say("note: rebooting " + host.name());
             EngineFiles.checked(host.connection().run(SystemPatches.REBOOT));
         }
-        CheckContainerStart.verify(host, "the system's packages were upgraded");
+        CheckContainerStart.verify(host, "the system packages were upgraded");
         host.connection().upload(level.getBytes(StandardCharsets.UTF_8), SystemPatches.LEVEL, "0644");
         return host.outputs(wanted);
     }
@@ -68,14 +68,12 @@ public record PatchSystem(Address address, Entries spec, boolean first) implemen
     private static void upgrade(EngineHost host) throws RemoteException, InterruptedException {
         HostFacts facts = host.facts();
         Command upgrade = SystemPatches.upgrade(facts)
-                .orElseThrow(() -> new UserError(host.name() + ": the packages of " + facts.shown()
-                        + " cannot be upgraded apart from its engine. Take patch_level out of the engine's block"));
+                .orElseThrow(() -> new UserError(host.name() + ": the packages of " + facts.shown() + " cannot be upgraded separately from the engine. Remove patch_level from the engine block"));
         CommandResult done = InstallEngine.detached(host, "patch", upgrade);
         HostFacts.changed(host.connection());
         if (!done.ok()) {
             throw new RemoteException(
-                    host.name() + ": the system's packages could not be upgraded: "
-                            + InstallEngine.complaints(done.out()),
+                    host.name() + ": failed to upgrade the system packages: " + InstallEngine.complaints(done.out()),
                     false);
         }
     }

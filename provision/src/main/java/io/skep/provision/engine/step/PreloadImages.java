@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Loads image archives into an engine that has not all of their images: copied to the host, loaded, removed there. */
+/**
+ * Loads image archives into an engine that is missing some of their images. Each archive is uploaded, loaded and then
+ * deleted from the host.
+ */
 public record PreloadImages(Address address, Entries spec) implements Step {
 
     private static final String FOLDER = "/var/lib/skep/archives";
@@ -78,21 +81,22 @@ public record PreloadImages(Address address, Entries spec) implements Step {
         }
         if (!PresentImages.of(host.connection(), host.status()).all(archive)) {
             throw new RemoteException(
-                    host.name() + ": the engine loaded " + file.shown() + " and does not have all of its images",
+                    host.name() + ": the engine loaded " + file.shown() + ", but some of its images are still missing",
                     false);
         }
     }
 
-    /** Loads an archive and removes it, whether it could be loaded or not. */
+    /** Returns a command that loads an archive and then deletes it, even if loading fails. */
     public static Command loading(String path) {
         return Command.changing(
                         "sh", "-c", "docker load -q -i " + path + "; status=$?; rm -f " + path + "; exit $status")
                 .within(LIMIT);
     }
 
-    /** A name for what is in an archive, the same for the same images under the same tags; it goes into commands as it is. */
+    /** Returns a shell-safe ID for an archive's contents. The same images with the same tags have the same ID. */
     private static String label(ImageArchive archive) {
-        // The hashed text is fixed: a later version must find the file and the detached command of an interrupted run.
+        // Do not change the hashed text: a later version must find the file and the detached command of an interrupted
+        // run.
         String images = archive.images().stream()
                 .map(image -> "Image[tags=" + image.tags() + ", id=" + image.id() + "]")
                 .collect(Collectors.joining(", ", "[", "]"));

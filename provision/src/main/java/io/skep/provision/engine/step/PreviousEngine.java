@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The engine a host had before another version was installed.
+ * The engine that a host ran before another version was installed. Used to verify the change and to roll it back.
  *
- * @param version of it; empty where none worked
- * @param member whether it was in a swarm
+ * @param version the previous version; empty if no engine was working
+ * @param member whether the engine was in a swarm
  */
 record PreviousEngine(EngineHost host, String version, boolean member) {
 
@@ -30,14 +30,14 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Set<String> MEMBER = Set.of("active", "locked");
 
-    /** Whether an engine says that it is in a swarm. */
+    /** Returns whether an engine reports that it is in a swarm. */
     static boolean member(EngineStatus status) {
         return status.answers()
                 .filter(running -> MEMBER.contains(running.swarm()))
                 .isPresent();
     }
 
-    /** Fails where it was in a swarm and the engine that runs now does not come back there. */
+    /** Fails if the previous engine was in a swarm and the current one does not rejoin it in time. */
     void checkMembership() throws RemoteException, InterruptedException {
         if (!member) {
             return;
@@ -46,8 +46,7 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
         String state = membership();
         while (!MEMBER.contains(state)) {
             if (!backoff.awaitNext()) {
-                throw new UserError(host.name() + ": the new Docker Engine does not come back into its swarm; it is "
-                        + state + " there. " + host.journal());
+                throw new UserError(host.name() + ": the new Docker Engine did not rejoin its swarm; its swarm state is " + state + ". " + host.journal());
             }
             state = membership();
         }
@@ -58,15 +57,17 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
     }
 
     /**
-     * Installs it again.
+     * Reinstalls the previous version.
      *
-     * @param spec of the engine; where the version came from another source than is asked for now, that one is asked too
-     * @param broken what is wrong with the new one
-     * @param told whether somebody else tells of it: then the outputs say why, and nothing fails
+     * @param spec the engine's spec; if the previous version came from a source other than the configured one, that
+     *     source is tried too
+     * @param broken the failure of the new version
+     * @param told whether a later step reports the failure; if so, a successful rollback returns the reason in the
+     *     outputs instead of throwing
      */
     Entries back(Entries spec, UserError broken, boolean told) throws RemoteException, InterruptedException {
-        host.world().say("going back to Docker Engine " + version);
-        String wrong = broken.getMessage() + ". It could not be taken back to " + version + ": ";
+        host.world().say("rolling back to Docker Engine " + version);
+        String wrong = broken.getMessage() + ". The rollback to " + version + " failed: ";
         CommandResult installed = InstallEngine.detached(host, "install-former", installation(spec, wrong));
         if (!installed.ok()) {
             throw new UserError(wrong + InstallEngine.complaints(installed.out()));
@@ -75,10 +76,10 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
         if (dead.isPresent()) {
             throw new UserError(wrong + dead.get());
         }
-        String why = broken.getMessage() + ". It was taken back to Docker Engine " + version + ", which runs";
+        String why = broken.getMessage() + ". skep rolled back to Docker Engine " + version + ", which is running";
         if (!told) {
             throw new UserError(
-                    why + ". Mend the cause, or write the version from before in the topology, and run skep apply");
+                    why + ". Fix the cause or set the previous version in the topology, then run `skep apply`");
         }
         return host.outputs().with(EngineOutputs.HELD_BACK, Values.text(why));
     }
@@ -96,6 +97,6 @@ record PreviousEngine(EngineHost host, String version, boolean member) {
             }
         }
         throw new UserError(
-                wrong + "there is no such version in " + installers.getFirst().source() + " any more");
+                wrong + "that version is no longer available from " + installers.getFirst().source());
     }
 }

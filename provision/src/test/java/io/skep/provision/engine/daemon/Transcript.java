@@ -21,9 +21,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * All that was sent to a host and what it answered, in order, as text: written down beside a real host, and played back in its place, where
- * anything that is sent otherwise fails the test. In the text {@code $} stands before what was sent, {@code >} and {@code !} before what was printed
- * on either stream, {@code =} before the exit status. A script that was sent before is named by its number.
+ * A connection that records every command and its result as text, or replays such a recording in place of a real host.
+ * During replay, a command that differs from the recording fails the test.
+ *
+ * <p>In the text, {@code $} marks the command, {@code >} standard output, {@code !} standard error and {@code =} the
+ * exit status. A repeated script is referred to by its number.
  */
 public final class Transcript implements Connection {
 
@@ -44,27 +46,28 @@ public final class Transcript implements Connection {
         this.recorded = new ArrayDeque<>(recorded.isEmpty() ? List.of() : List.of(recorded.split("\n\n")));
     }
 
-    /** One that is written as the host is used. */
+    /** Returns a transcript that records the traffic to a real host. */
     public static Transcript beside(Connection host) {
         return new Transcript(Optional.of(host), "", Map.of());
     }
 
     /**
-     * One that answers as the text says.
+     * Returns a transcript that replays a recording.
      *
-     * @param written commands that the recording lacks, by their position among all that are sent. Each must be sent exactly there. Its answer,
-     *     success without output, is written and not recorded.
+     * @param written commands that are missing from the recording, keyed by their position among all commands sent.
+     *     Each must be sent at exactly that position. Its result, success without output, is synthetic rather than
+     *     recorded.
      */
     public static Transcript playing(String text, Map<Integer, Command> written) {
         return new Transcript(Optional.empty(), text, written);
     }
 
-    /** The positions of the written commands that have not been sent. */
+    /** Returns the positions of the synthetic commands that have not been sent. */
     public Set<Integer> unsent() {
         return written.keySet();
     }
 
-    /** What has happened so far. */
+    /** Returns the transcript so far. */
     public String text() {
         return text.toString();
     }
@@ -107,7 +110,7 @@ public final class Transcript implements Connection {
 
     @Override
     public void upload(Path file, String path) {
-        throw new UnsupportedOperationException("a transcript has no room for files of any size");
+        throw new UnsupportedOperationException("a transcript cannot record uploads of arbitrarily large files");
     }
 
     @Override
@@ -145,7 +148,7 @@ public final class Transcript implements Connection {
         String next = recorded.isEmpty() ? "" : recorded.removeFirst();
         assertThat(asked)
                 .as(
-                        "what is sent; where that is meant to change, record anew as docs/reference/operating-systems.md says")
+                        "the command sent; if the change is intended, record again as described in docs/reference/operating-systems.md")
                 .isEqualTo(marked("$", part(next, "$")));
         return new CommandResult(Integer.parseInt(part(next, "=").strip()), part(next, ">"), part(next, "!"));
     }

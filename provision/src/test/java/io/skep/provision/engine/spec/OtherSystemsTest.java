@@ -41,8 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The life of an engine on systems that cannot be had as hosts of the lab: lived with their real package tools and real engines on a host that
- * plays them ({@code become.sh}), where {@code -Dskep.transcripts=write} records it, and in every build once more from the records.
+ * Tests the engine lifecycle on operating systems that are not available as lab hosts. The tests run real package tools
+ * and engines on a host that emulates each system ({@code become.sh}), and {@code -Dskep.transcripts=write} records
+ * those runs. Every build replays the recordings.
  */
 class OtherSystemsTest {
 
@@ -51,7 +52,7 @@ class OtherSystemsTest {
     private static final String OLDER = "26.1";
     private static final String NEWER = "~> 28.5";
 
-    /** A system, as {@code become.sh} is told of it. */
+    /** An emulated system and its arguments for {@code become.sh}. */
     enum Played {
         ROCKY("rocky", "9.6 dnf"),
         FEDORA("fedora", "43 dnf5"),
@@ -70,7 +71,10 @@ class OtherSystemsTest {
             this.rest = rest;
         }
 
-        /** Where a recording that is older than these two commands lacks them. Empty this once the system is recorded again. */
+        /**
+         * Returns the positions of the two commands that older recordings are missing. Remove a system's positions once
+         * it is recorded again.
+         */
         Map<Integer, Command> written() {
             return switch (this) {
                 case UBUNTU -> commandsAt(List.of(10, 12, 50, 52, 105), List.of(19, 65, 80, 94, 113));
@@ -96,31 +100,31 @@ class OtherSystemsTest {
 
     @ParameterizedTest
     @EnumSource
-    void all_is_sent_as_it_was_recorded(Played played) throws Exception {
+    void sends_the_recorded_commands(Played played) throws Exception {
         String recorded = Files.readString(played.transcript());
         Transcript host = Transcript.playing(recorded, played.written());
 
         live(played, host);
 
-        assertThat(host.text().length()).as("how much of it was played").isEqualTo(recorded.length());
-        assertThat(host.unsent()).as("written commands that were not sent").isEmpty();
+        assertThat(host.text().length()).as("length of the replayed transcript").isEqualTo(recorded.length());
+        assertThat(host.unsent()).as("synthetic commands that were not sent").isEmpty();
     }
 
     @Tag("slow")
     @Tag("systems")
     @ParameterizedTest
     @EnumSource(names = "ALPINE", mode = EnumSource.Mode.EXCLUDE)
-    void the_real_tools_do_as_they_are_told(Played played) throws Exception {
+    void completes_the_lifecycle_with_real_package_tools(Played played) throws Exception {
         try (LabHost host = host()) {
             become(played, host);
             record(played, host);
         }
     }
 
-    /** Debian has no apk. */
+    /** Needs its own test, because Debian does not ship apk. */
     @Tag("apk")
     @Test
-    void so_do_apk_busybox_and_openrc() throws Exception {
+    void completes_the_lifecycle_with_apk_busybox_and_openrc() throws Exception {
         String apk = System.getProperty("skep.apk", "");
         assertThat(Path.of(apk))
                 .as("-Dskep.apk=FILE, which is apk.static of Alpine's package apk-tools-static, version 3")
@@ -155,7 +159,10 @@ class OtherSystemsTest {
         }
     }
 
-    /** Installed, given other labels while it runs, changed as far as the system lets it, and taken away. Arch has one version, and holds none. */
+    /**
+     * Installs an engine, relabels it while it runs, changes its version if the system allows that, and uninstalls it.
+     * Arch offers one version and cannot pin it.
+     */
     private void live(Played played, Connection host) throws Exception {
         FakeHostContext world = new FakeHostContext(folder).host("real", host);
         Entries any = spec(played, host);
@@ -194,7 +201,7 @@ class OtherSystemsTest {
         assertThat(told(host, "docker info -f '{{.Labels}}'; pidof dockerd")).isEqualTo("[size=large]\n" + process);
     }
 
-    /** Kept at its version while the system is upgraded; upgraded, and back. */
+    /** Checks that a system upgrade keeps the engine's version, then upgrades and downgrades the engine. */
     private static void upgrade(FakeHostContext world, Connection host, Entries spec) throws Exception {
         run(world, List.of(new PatchSystem(ENGINE, spec.with("patch_level", Values.text("1")), false)));
         assertThat(told(host, "dockerd --version")).contains("version " + OLDER);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Calculations with network prefixes, IPv4 and IPv6 (RFC 4632, RFC 5952). */
+/** The {@code cidr*} functions, which calculate with IPv4 and IPv6 network prefixes (RFC 4632, RFC 5952). */
 final class NetworkFunctions {
 
     static final List<Function> ALL = List.of(
@@ -43,14 +43,14 @@ final class NetworkFunctions {
         return Cidr.parse(text)
                 .filter(block -> block.isIpv6()
                         || !(text.contains(":") || LEADING_ZERO.matcher(text).find()))
-                .orElseThrow(() -> FunctionArguments.wrong(0, "This is not a network prefix such as \"10.0.0.0/16\"."));
+                .orElseThrow(() -> FunctionArguments.wrong(0, "The value must be a network prefix in CIDR notation, such as \"10.0.0.0/16\"."));
     }
 
     private static String host(FunctionArguments with, Cidr prefix, BigInteger number) {
         BigInteger size = prefix.size();
         BigInteger offset = number.signum() < 0 ? size.add(number) : number;
         if (offset.signum() < 0 || offset.compareTo(size) >= 0) {
-            throw FunctionArguments.wrong(1, "The prefix " + with.text(0) + " has no host " + number + ".");
+            throw FunctionArguments.wrong(1, "The prefix " + with.text(0) + " has no host number " + number + ".");
         }
         return prefix.address(offset);
     }
@@ -58,7 +58,7 @@ final class NetworkFunctions {
     private static Value mask(FunctionArguments with) {
         Cidr prefix = prefix(with);
         if (prefix.isIpv6()) {
-            throw FunctionArguments.wrong(0, "Only IPv4 has network masks.");
+            throw FunctionArguments.wrong(0, "Only IPv4 prefixes have a netmask.");
         }
         BigInteger ones = BigInteger.ONE.shiftLeft(prefix.bits()).subtract(BigInteger.ONE);
         return new Text(new Cidr(ones, prefix.bits(), prefix.prefixLength()).address(BigInteger.ZERO));
@@ -69,10 +69,10 @@ final class NetworkFunctions {
         if (moreBits < 0 || free < 0) {
             throw FunctionArguments.wrong(
                     1,
-                    "The prefix " + prefix.toCompressedString() + " cannot be made longer by " + moreBits + " bits.");
+                    "The prefix " + prefix.toCompressedString() + " cannot be extended by " + moreBits + " bits.");
         }
         if (number.signum() < 0 || number.bitLength() > moreBits) {
-            throw FunctionArguments.wrong(2, "With " + moreBits + " more bits there is no network " + number + ".");
+            throw FunctionArguments.wrong(2, "A prefix extension of " + moreBits + " bits has no subnet number " + number + ".");
         }
         BigInteger network = prefix.network().add(number.shiftLeft(free));
         return new Cidr(network, prefix.bits(), prefix.prefixLength() + moreBits);
@@ -87,13 +87,13 @@ final class NetworkFunctions {
             int free = prefix.hostBits() - with.whole(index);
             if (free < 0 || with.whole(index) < 1) {
                 throw FunctionArguments.wrong(
-                        index, "The prefix " + prefix.toCompressedString() + " cannot be made longer by that.");
+                        index, "The prefix " + prefix.toCompressedString() + " cannot be extended by this number of bits.");
             }
             BigInteger size = BigInteger.ONE.shiftLeft(free);
             BigInteger network =
                     next.add(size).subtract(BigInteger.ONE).divide(size).multiply(size);
             if (network.add(size).compareTo(end) > 0) {
-                throw FunctionArguments.wrong(index, "There is no room left in " + prefix.toCompressedString() + ".");
+                throw FunctionArguments.wrong(index, "Not enough address space is left in " + prefix.toCompressedString() + ".");
             }
             subnets.add(new Text(new Cidr(network, prefix.bits(), prefix.bits() - free).toCompressedString()));
             next = network.add(size);

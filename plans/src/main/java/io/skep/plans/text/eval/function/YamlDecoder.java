@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads one YAML 1.2 document (core schema, as topologies are read) into values. */
+/** Decodes one YAML 1.2 document into a value. It uses the core schema, as topology files do. */
 final class YamlDecoder {
 
     private int parts;
@@ -32,20 +32,20 @@ final class YamlDecoder {
         ValueLimits.text(yaml.length());
         try {
             if (yaml.isBlank()) {
-                throw FunctionArguments.wrong(0, "This is not YAML: it is empty.");
+                throw FunctionArguments.wrong(0, "Invalid YAML: the string is empty.");
             }
             return new YamlDecoder().value(YamlInput.load(yaml, new CoreSchema()));
         } catch (YamlInput.NestingTooDeepException tooDeep) {
-            throw FunctionArguments.wrong(0, "This YAML is " + tooDeep.getMessage() + ".");
+            throw FunctionArguments.wrong(0, "The YAML is " + tooDeep.getMessage() + ".");
         } catch (MarkedYamlEngineException wrong) {
             int line = YamlInput.line(wrong.getProblemMark());
-            throw FunctionArguments.wrong(0, "This is not YAML: in line " + line + " " + wrong.getProblem() + ".");
+            throw FunctionArguments.wrong(0, "Invalid YAML on line " + line + ": " + wrong.getProblem() + ".");
         } catch (YamlEngineException | NumberFormatException wrong) {
-            throw FunctionArguments.wrong(0, "This cannot be read as YAML 1.2.");
+            throw FunctionArguments.wrong(0, "The string is not valid YAML 1.2.");
         }
     }
 
-    /** Aliases share their value, so what they stand for is counted each time. */
+    /** Converts a parsed object. Aliases share their target, so its values count toward the limit on every use. */
     private Value value(@Nullable Object loaded) {
         parts++;
         ValueLimits.elements(parts);
@@ -60,20 +60,20 @@ final class YamlDecoder {
             case List<?> list -> list(list);
             case Map<?, ?> map -> map(map);
             case Optional<?> none -> value(none.orElse(null));
-            default -> throw FunctionArguments.wrong(0, "This YAML has a value of a kind that the language does not have.");
+            default -> throw FunctionArguments.wrong(0, "The YAML contains a value of an unsupported type.");
         };
     }
 
     private static Value decimal(double number) {
         if (Double.isNaN(number) || Double.isInfinite(number)) {
-            throw FunctionArguments.wrong(0, "This YAML has a number that is infinite or none at all.");
+            throw FunctionArguments.wrong(0, "The YAML contains infinity or NaN, which are not supported.");
         }
         return number(new BigDecimal(Double.toString(number)));
     }
 
     private static Value number(BigDecimal number) {
         if (!Conversions.fits(number)) {
-            throw FunctionArguments.wrong(0, "A number in this YAML has too many digits.");
+            throw FunctionArguments.wrong(0, "The YAML contains a number with too many digits.");
         }
         return new Numeric(number);
     }
@@ -90,7 +90,7 @@ final class YamlDecoder {
         TreeMap<String, Value> entries = new TreeMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
             String key = Conversions.toText(value(entry.getKey()))
-                    .orElseThrow(() -> FunctionArguments.wrong(0, "A key of this YAML is not a string."))
+                    .orElseThrow(() -> FunctionArguments.wrong(0, "The YAML contains a key that is not a string."))
                     .text();
             entries.put(key, value(entry.getValue()));
         }
