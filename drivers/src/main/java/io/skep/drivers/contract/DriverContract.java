@@ -12,30 +12,42 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every driver that makes hosts keeps to; each has one test that extends this, a driver from elsewhere too. Needs JUnit and AssertJ. A driver is asked for anew each
- * time, as a new process would: it must not live on what an earlier one remembered.
+ * The contract tests for every driver that creates hosts. Each such driver, including a third-party one, has a test
+ * class that extends this one. Requires JUnit and AssertJ.
+ *
+ * <p>Every call uses a new driver instance, as a new process would, so a driver must not rely on what an earlier
+ * instance held in memory.
  */
 public abstract class DriverContract extends HostContract {
 
-    /** A driver on the same backend that dies right after its {@code acts}-th act that changes the backend. */
+    /**
+     * Returns a driver on the same backend that throws {@link Killed} right after its {@code mutations}-th change to
+     * the backend.
+     */
     protected abstract Driver dyingAfter(int acts);
 
-    /** How many objects of the topology the backend holds, hosts and what they share. */
+    /** Returns the number of the topology's objects in the backend, counting hosts and shared resources. */
     protected abstract int objects() throws Exception;
 
-    /** Makes something foreign with the name the host would have, and gives how to see that it is untouched. */
+    /**
+     * Creates an object that skep does not own under the name the host would have. Returns a snapshot to compare with
+     * {@link #foreignNow}.
+     */
     protected abstract Object foreign(HostTag tag) throws Exception;
 
-    /** The foreign object as it is now. */
+    /** Returns a snapshot of the foreign object's current state. */
     protected abstract Object foreignNow(HostTag tag) throws Exception;
 
-    /** Whether the next run would see the host, or what is left of one. */
+    /** Returns whether the next run would find the host or any leftovers of it. */
     private boolean somethingIsThere() throws Exception {
         return driver().find(site(), tag()).isPresent()
                 || driver().remains(site(), tag()).isPresent();
     }
 
-    /** What a plan sees of a host that nobody recorded; only then may a driver say that it cannot know. */
+    /**
+     * Looks up a host that is not in the state, as a plan does. Only in this case may a driver report that it is
+     * unavailable.
+     */
     private Optional<Found> neverMade() throws Exception {
         try {
             return driver().find(site(), tag());
@@ -102,19 +114,19 @@ public abstract class DriverContract extends HostContract {
         driver().destroy(site(), tag());
         for (int acts = 1; killed(acts, "create"); acts++) {
             Found done = driver().create(site(), tag());
-            assertThat(done.ready()).as("after %d acts", acts).isTrue();
-            assertThat(objects()).as("after %d acts", acts).isEqualTo(objects);
+            assertThat(done.ready()).as("after %d mutations", acts).isTrue();
+            assertThat(objects()).as("after %d mutations", acts).isEqualTo(objects);
             driver().destroy(site(), tag());
-            assertThat(objects()).as("destroyed after %d acts", acts).isZero();
+            assertThat(objects()).as("destroyed after %d mutations", acts).isZero();
         }
     }
 
     @Test
     void a_create_killed_after_any_of_its_acts_is_found_again_and_leaves_nothing_once_destroyed() throws Exception {
         for (int acts = 1; killed(acts, "create"); acts++) {
-            assertThat(somethingIsThere()).as("after %d acts", acts).isTrue();
+            assertThat(somethingIsThere()).as("after %d mutations", acts).isTrue();
             driver().destroy(site(), tag());
-            assertThat(objects()).as("after %d acts", acts).isZero();
+            assertThat(objects()).as("after %d mutations", acts).isZero();
         }
     }
 
@@ -124,13 +136,16 @@ public abstract class DriverContract extends HostContract {
         for (int acts = 1; killed; acts++) {
             driver().create(site(), tag());
             killed = killed(acts, "destroy");
-            assertThat(somethingIsThere()).as("after %d acts", acts).isEqualTo(objects() > 0);
+            assertThat(somethingIsThere()).as("after %d mutations", acts).isEqualTo(objects() > 0);
             driver().destroy(site(), tag());
-            assertThat(objects()).as("after %d acts", acts).isZero();
+            assertThat(objects()).as("after %d mutations", acts).isZero();
         }
     }
 
-    /** Whether the driver died: a run with fewer acts ends whole. */
+    /**
+     * Runs the operation and returns whether the driver was killed. An operation that needs fewer mutations completes
+     * normally.
+     */
     private boolean killed(int acts, String verb) throws Exception {
         try {
             Driver dying = dyingAfter(acts);
@@ -146,8 +161,8 @@ public abstract class DriverContract extends HostContract {
         }
     }
 
-    /** Stands for a process killed between two acts. */
-    @SuppressWarnings("serial") // never serialised
+    /** Simulates a process that is killed between two changes to the backend. */
+    @SuppressWarnings("serial") // never serialized
     public static final class Killed extends Error {
         public Killed(String after) {
             super("killed after: " + after);

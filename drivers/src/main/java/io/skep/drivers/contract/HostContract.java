@@ -12,14 +12,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every driver keeps to, also one that only adopts what is there. Those that make hosts extend {@link DriverContract}, which asks for more. */
+/**
+ * The contract tests for every driver, including one that only adopts existing machines. Tests of drivers that create
+ * hosts extend the stricter {@link DriverContract}.
+ */
 public abstract class HostContract {
     @TempDir
     protected Path folder;
 
     protected final String topology = "contract" + Long.toString(System.nanoTime(), 36);
 
-    /** A new driver on the same backend. */
+    /** Returns a new driver instance on the same backend. */
     protected abstract Driver driver();
 
     protected Map<String, Value> settings() {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Sites and tags for tests of drivers. */
+/** Creates {@link Site} and {@link HostTag} values for driver tests. */
 public final class Sites {
 
     public final List<String> lines = new CopyOnWriteArrayList<>();
@@ -23,7 +23,7 @@ public final class Sites {
         this.owner = new Ownership(topology, lineage);
     }
 
-    /** The same place seen with another lineage. */
+    /** Returns a factory for the same topology name with another lineage, in its own subdirectory. */
     public Sites ofLineage(String lineage) {
         return new Sites(folder.resolve(lineage), owner.topology(), lineage);
     }

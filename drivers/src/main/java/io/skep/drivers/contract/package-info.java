@@ -1,4 +1,4 @@
-/** What drivers are tested with; nothing here is used when skep runs. */
+/** Contract tests and fixtures for drivers. skep does not use this package at run time. */
 @NullMarked
 package io.skep.drivers.contract;
 

@@ -2,7 +2,7 @@ package io.skep.drivers.digitalocean;
 
 import io.skep.plans.remote.RemoteException;
 
-/** DigitalOcean answered, and not with what it was asked for. */
+/** Signals an error response or an unreadable response from the DigitalOcean API. */
 final class DigitalOceanApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ final class DigitalOceanApiException extends RemoteException {
         this.said = said;
     }
 
-    /** DigitalOcean's own sentence; empty where it said none. */
+    /** Returns the error message from DigitalOcean, or an empty string if there was none. */
     String said() {
         return said;
     }

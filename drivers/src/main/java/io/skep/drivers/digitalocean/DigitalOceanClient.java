@@ -18,7 +18,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One account of DigitalOcean, asked with the token of the environment. Safe for several threads. */
+/** A client for one DigitalOcean account, authenticated with the token from the environment. Thread-safe. */
 record DigitalOceanClient(Map<String, String> environment, HttpTransport transport) {
 
     private static final Duration LONGEST = Duration.ofSeconds(60);
@@ -42,7 +42,7 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
         return ask("PUT", path, body);
     }
 
-    /** Deletes something; to find it gone is success. */
+    /** Deletes a resource. Succeeds if it is already gone. */
     void delete(String path) throws RemoteException, InterruptedException {
         try {
             ask("DELETE", path, null);
@@ -53,7 +53,7 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
         }
     }
 
-    /** What is at a path; empty where there certainly is nothing. */
+    /** Returns the resource at a path, or empty if the API responds with 404. */
     Optional<JsonNode> find(String path) throws RemoteException, InterruptedException {
         try {
             return Optional.of(get(path));
@@ -65,13 +65,13 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
         }
     }
 
-    /** All of a list, page after page. */
+    /** Returns the items from all pages of a list. */
     List<JsonNode> list(String path, String name) throws RemoteException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         for (int page = 1; ; page++) {
             JsonNode answer = get(path + (path.contains("?") ? "&" : "?") + "per_page=" + PAGE + "&page=" + page);
             if (!answer.path(name).isArray()) {
-                throw new RemoteException("DigitalOcean answers " + path + " without " + name, false);
+                throw new RemoteException("DigitalOcean's response to " + path + " has no " + name + " list", false);
             }
             answer.path(name).forEach(all::add);
             if (answer.path("links").path("pages").path("next").asString("").isEmpty()) {
@@ -84,8 +84,7 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
             throws RemoteException, InterruptedException {
         String token = token().orElseThrow(
                         () -> new UserError(
-                                "The environment has no DIGITALOCEAN_TOKEN, which the driver"
-                                        + " digitalocean needs; make one under API in the control panel and type: export DIGITALOCEAN_TOKEN=..."));
+                                "The digitalocean driver requires DIGITALOCEAN_TOKEN, which is not set. Create a token under API" + " in the control panel, then run `export DIGITALOCEAN_TOKEN=...`."));
         String url = environment.getOrDefault("DIGITALOCEAN_API_URL", "https://api.digitalocean.com");
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v2" + path))
                 .timeout(LONGEST)
@@ -101,7 +100,7 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
         try {
             answer = transport.send(request.build());
         } catch (IOException lost) {
-            throw new RemoteException("No answer from DigitalOcean to " + asked + ": " + lost.getMessage(), true);
+            throw new RemoteException("DigitalOcean did not respond to " + asked + ": " + lost.getMessage(), true);
         }
         return content(answer, asked);
     }
@@ -114,21 +113,21 @@ record DigitalOceanClient(Map<String, String> environment, HttpTransport transpo
                     : JsonMapper.shared().readTree(answer.body());
         } catch (JacksonException notJson) {
             throw new DigitalOceanApiException(
-                    Math.max(answer.statusCode(), 500), "", "Something other than DigitalOcean answers " + asked);
+                    Math.max(answer.statusCode(), 500), "", "The response to " + asked + " is not JSON, so it did not come from the DigitalOcean API");
         }
         int status = answer.statusCode();
         if (status < 300) {
             return content;
         }
-        String said = content.path("message").asString("it does not say why");
+        String said = content.path("message").asString("no reason given");
         throw new DigitalOceanApiException(
                 status,
                 said,
                 switch (status) {
-                    case 401 -> "DigitalOcean does not accept DIGITALOCEAN_TOKEN: " + said;
-                    case 403 -> "The token of DigitalOcean may not do " + asked + ": " + said;
-                    case 429 -> "DigitalOcean takes no more requests for now; apply again later: " + said;
-                    default -> "DigitalOcean refuses " + asked + " (HTTP " + status + "): " + said;
+                    case 401 -> "DigitalOcean rejected DIGITALOCEAN_TOKEN: " + said;
+                    case 403 -> "The DigitalOcean token does not allow " + asked + ": " + said;
+                    case 429 -> "DigitalOcean is rate limiting this account: " + said + ". Run the command again later";
+                    default -> "DigitalOcean rejected " + asked + " (HTTP " + status + "): " + said;
                 });
     }
 }

@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hosts are Droplets of DigitalOcean. Tags and firewalls come before the Droplet and go after it, so that what a kill leaves is found by
- * its tags.
+ * Provisions hosts as DigitalOcean Droplets. Creates tags and firewalls before the Droplet and deletes them after it,
+ * so whatever an interrupted run leaves behind can be found by its tags.
  */
 public final class DigitalOceanDriver implements Driver, PowerControl {
 
@@ -36,7 +36,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
     private final Droplets droplets;
     private final DropletFirewalls firewalls;
 
-    /** The driver with the token of the environment. */
+    /** Creates a driver that reads its token from the environment. */
     public DigitalOceanDriver() {
         this(System.getenv(), JdkHttpTransport.forCloud(Optional.empty()), Duration.ofSeconds(3));
     }
@@ -85,7 +85,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         if (account.token().isEmpty()) {
-            throw new DriverUnavailableException("The environment has no DIGITALOCEAN_TOKEN.");
+            throw new DriverUnavailableException("DIGITALOCEAN_TOKEN is not set.");
         }
         List<Tagged> ours = new ArrayList<>();
         for (Droplet droplet : droplets.all()) {
@@ -101,12 +101,9 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         DropletSettings settings = new DropletSettings(site.settings());
         Optional<Droplet> there = droplets.of(tag);
         if (there.isPresent() && !key(site).exists()) {
-            throw new UserError("The key with which skep logs in to host " + tag.name() + " is gone from "
-                    + key(site).file()
-                    + ", and a Droplet takes another only when it is made. Put the file back, or make the host anew: skep apply"
-                    + " -replace='" + tag.address() + "'");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ", and a Droplet's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
-        // Whoever removes what is shared as the last one must not come in between.
+        // The lock keeps a concurrent destroy of the last host from removing the shared resources in between.
         synchronized (this) {
             key(site).ensure();
             tag(DropletTags.of(tag.owner()));
@@ -139,7 +136,7 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         for (Droplet droplet : droplets.tagged(own)) {
             droplets.delete(tag, droplet);
         }
-        // Lists come in numbered pages: who reads one while another removes from it misses entries.
+        // Lists have numbered pages, so a thread that reads one while another deletes from it can miss entries.
         synchronized (this) {
             firewalls.remove(own);
             for (String name : tags()) {
@@ -157,7 +154,10 @@ public final class DigitalOceanDriver implements Driver, PowerControl {
         }
     }
 
-    /** Whether no host of a topology is there or on its way: each has a tag from the beginning to the end. */
+    /**
+     * Returns whether the topology has no hosts left, including partly created ones. A host's tag is created first and
+     * deleted last.
+     */
     private boolean nobodyLeft(Ownership owner) throws RemoteException, InterruptedException {
         return tags().stream()
                 .flatMap(name -> DropletTags.read(List.of(name)).stream())

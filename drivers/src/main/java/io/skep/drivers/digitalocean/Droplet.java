@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** A Droplet as DigitalOcean shows it. */
+/** A Droplet as returned by the DigitalOcean API. */
 record Droplet(JsonNode shown) {
 
     String id() {
@@ -19,7 +19,7 @@ record Droplet(JsonNode shown) {
         return shown.path("name").asString("");
     }
 
-    /** {@code new}, {@code active}, {@code off} or {@code archive}. */
+    /** Returns {@code new}, {@code active}, {@code off} or {@code archive}. */
     String status() {
         return shown.path("status").asString("");
     }
@@ -32,7 +32,7 @@ record Droplet(JsonNode shown) {
         return shown.path("tags").valueStream().map(tag -> tag.asString("")).toList();
     }
 
-    /** Its address of version 4 on a side, {@code public} or {@code private}. */
+    /** Returns the IPv4 address on the {@code public} or {@code private} network. */
     Optional<String> address(String side) {
         return shown.path("networks")
                 .path("v4")
@@ -42,7 +42,10 @@ record Droplet(JsonNode shown) {
                 .findFirst();
     }
 
-    /** What of its settings can be seen, named as they are written; an image that has no slug any more is not named. */
+    /**
+     * Returns the settings that can be observed, under their names in the topology. Omits an image that no longer has a
+     * slug.
+     */
     Entries settings(DropletSettings written) {
         TreeMap<String, Value> settings = new TreeMap<>();
         settings.put("region", Values.text(shown.path("region").path("slug").asString("")));

@@ -11,8 +11,9 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Firewalls hold for whatever bears their tag, so a Droplet is behind them from its first moment. One lets the hosts of a topology reach
- * each other and the world; one for each host lets in what its settings open.
+ * Manages the firewalls that skep creates. A firewall applies to every Droplet with its tag, so a Droplet is protected
+ * from the moment it is created. A shared firewall allows traffic among a topology's hosts and all outbound traffic.
+ * Each host also has its own firewall for the ports that its settings open.
  */
 record DropletFirewalls(DigitalOceanClient account) {
 
@@ -65,7 +66,7 @@ record DropletFirewalls(DigitalOceanClient account) {
         IdempotentCreate.by(() -> of(tag), () -> account.post("/firewalls", wanted).path("firewall"));
     }
 
-    /** Skep's firewall of a tag; the user may have put others on it. */
+    /** Returns skep's firewall for a tag. Ignores firewalls that the user has attached to the same tag. */
     Optional<JsonNode> of(String tag) throws RemoteException, InterruptedException {
         return account.list("/firewalls", "firewalls").stream()
                 .filter(firewall -> firewall.path("name").asString("").startsWith(OURS))

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What may be written in {@code driver "digitalocean" {}}, by what it means. */
+/** Defines the settings of a {@code driver "digitalocean"} block and provides typed access to them. */
 record DropletSettings(Entries written) {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String FLAGS = """
             region      region
             size        size
@@ -66,9 +66,9 @@ record DropletSettings(Entries written) {
             .withAliases("digitalocean-", FLAGS);
 
     /**
-     * Ports that somebody may reach.
+     * Ports that the given address ranges may connect to.
      *
-     * @param ports {@code 22} or {@code 8000-8010}
+     * @param ports a port or a range, such as {@code 22} or {@code 8000-8010}
      */
     record Opening(String protocol, String ports, List<String> from) {}
 
@@ -92,7 +92,7 @@ record DropletSettings(Entries written) {
         return Values.boolOf(written, name);
     }
 
-    /** What the world may do with this host. */
+    /** Returns the rules for inbound traffic from outside the topology. */
     List<Opening> openings() {
         List<Opening> openings = new ArrayList<>();
         openings.add(new Opening("tcp", "22", Values.textsOf(written, "ssh_from")));
@@ -106,12 +106,11 @@ record DropletSettings(Entries written) {
     static List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (settings.get("ssh_from") instanceof Value.Items(List<Value> from) && from.isEmpty()) {
-            problems.add("Nobody could log in: write from where one may, ssh_from = [\"198.51.100.7/32\"].");
+            problems.add("No address is allowed to connect by SSH. Add a range, such as ssh_from = [\"198.51.100.7/32\"].");
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!PORTS.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port
-                        + "\" is no port; one looks like \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;

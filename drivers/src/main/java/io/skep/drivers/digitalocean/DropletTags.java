@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The tags by which skep knows again what it made. DigitalOcean has no other marks, and takes letters, digits, colons, dashes and
- * underscores only, whatever their case: all else is written as an underscore and two hexadecimal digits.
+ * Builds and parses the tags by which skep recognizes what it created. Tags are the only metadata that DigitalOcean
+ * offers. They are case-insensitive and allow only letters, digits, colons, dashes and underscores, so skep encodes
+ * every byte other than a lowercase letter, digit or dash as an underscore and two hex digits.
  */
 final class DropletTags {
 
@@ -24,41 +25,44 @@ final class DropletTags {
 
     private DropletTags() {}
 
-    /** What all hosts of a topology bear. */
+    /** Returns the tag that all hosts of a topology share. */
     static String of(Ownership owner) {
         return ALL + written(owner.topology()) + ":" + written(owner.lineage());
     }
 
-    /** What one host bears. */
+    /** Returns the tag of one host. */
     static String of(HostTag tag) {
         return HOST + written(tag.owner().topology()) + ":"
                 + written(tag.owner().lineage()) + ":" + written(tag.address().toString()) + ":" + written(tag.name());
     }
 
-    /** The host a Droplet is, as its tags say it. */
+    /** Returns the host that a Droplet's tags identify, if any. */
     static Optional<HostTag> read(Collection<String> tags) {
         for (String tag : tags) {
             String[] parts = tag.startsWith(HOST) ? tag.substring(HOST.length()).split(":", 4) : new String[0];
             if (parts.length == 4) {
-                Ownership owner = new Ownership(read(parts[0]), read(parts[1]));
-                return Optional.of(new HostTag(owner, Address.parse(read(parts[2])), read(parts[3])));
+                Ownership owner = new Ownership(decode(parts[0]), decode(parts[1]));
+                return Optional.of(new HostTag(owner, Address.parse(decode(parts[2])), decode(parts[3])));
             }
         }
         return Optional.empty();
     }
 
-    /** A host's ed25519 key: the last 32 bytes of its public line are the key, and all before them is always the same. */
+    /**
+     * Returns the tag that stores a host's ed25519 public key. Only the last 32 bytes of the key blob are stored,
+     * because the rest is constant.
+     */
     static String ofKey(HostTag tag, String publicLine) {
         byte[] blob = Base64.getDecoder().decode(publicLine.split(" ", 3)[1]);
         return keysOf(tag) + HexFormat.of().formatHex(blob, blob.length - RAW, blob.length);
     }
 
-    /** How the tags of a host's keys begin, so that they are found when the host is gone. */
+    /** Returns the prefix of a host's key tags, by which they can be found after the Droplet is gone. */
     static String keysOf(HostTag tag) {
         return KEY + UUID.nameUUIDFromBytes(of(tag).getBytes(StandardCharsets.UTF_8)) + ":";
     }
 
-    /** The public line that {@link #ofKey} was made of, without its comment. */
+    /** Restores the OpenSSH public key that {@link #ofKey} encoded, without its comment. */
     static Optional<String> key(Collection<String> tags) {
         return tags.stream().filter(tag -> tag.startsWith(KEY)).findFirst().map(tag -> {
             ByteArrayOutputStream blob = new ByteArrayOutputStream();
@@ -80,7 +84,7 @@ final class DropletTags {
         return written.toString();
     }
 
-    private static String read(String written) {
+    private static String decode(String written) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         for (int at = 0; at < written.length(); at++) {
             boolean plain = written.charAt(at) != '_';

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The Droplets of an account. */
+/** Finds, creates, starts, stops and deletes the Droplets of one account. */
 record Droplets(DigitalOceanClient account, RetryPolicy polling) {
 
     private static final String LIMIT = "droplet limit";
@@ -27,25 +27,23 @@ record Droplets(DigitalOceanClient account, RetryPolicy polling) {
         return (tag.owner().topology() + "-" + tag.name()).replaceAll("[^A-Za-z0-9.-]", "-");
     }
 
-    /** The host's Droplet, also where somebody has renamed it; of two that a lost answer left, the older. Fails where something else bears its name. */
+    /**
+     * Returns the host's Droplet, even if it has been renamed. If a lost response caused a duplicate, returns the older
+     * one.
+     *
+     * @throws ForeignHost if another Droplet has the host's name
+     */
     Optional<Droplet> of(HostTag tag) throws RemoteException, InterruptedException {
         String name = nameOf(tag);
         for (Droplet droplet : named(name)) {
             if (!droplet.tags().contains(DropletTags.of(tag))) {
-                throw new ForeignHost("There is a Droplet " + name + " (" + droplet.id() + ") already, and "
-                        + DropletTags.read(droplet.tags())
-                                .map(its -> "it belongs to " + its.address() + " of topology \""
-                                        + its.owner().topology() + "\" with lineage "
-                                        + its.owner().lineage())
-                                .orElse("skep did not make it")
-                        + "; remove it (doctl compute droplet delete " + droplet.id()
-                        + "), or name this host otherwise.");
+                throw new ForeignHost("A Droplet named " + name + " (" + droplet.id() + ") already exists, and " + DropletTags.read(droplet.tags()).map(its -> "it belongs to " + its.address() + " of topology \"" + its.owner().topology() + "\" with lineage " + its.owner().lineage()).orElse("skep did not create it") + ". Remove it with `doctl compute droplet delete " + droplet.id() + "`, or rename this host.");
             }
         }
         return tagged(DropletTags.of(tag)).stream().findFirst();
     }
 
-    /** Those with a host's tag, whatever else bears its name. */
+    /** Returns the Droplets with a tag, without checking for name conflicts. */
     List<Droplet> tagged(String tag) throws RemoteException, InterruptedException {
         return account.list("/droplets?tag_name=" + tag, "droplets").stream()
                 .map(Droplet::new)
@@ -87,7 +85,7 @@ record Droplets(DigitalOceanClient account, RetryPolicy polling) {
         try {
             return new Droplet(account.post("/droplets", wanted).path("droplet"));
         } catch (DigitalOceanApiException refused) {
-            // DigitalOcean has no code for it.
+            // DigitalOcean has no error code for this, so match the message.
             if (refused.said().contains(LIMIT)) {
                 throw new CapacityException(
                         new CapacityShortage(
@@ -95,13 +93,13 @@ record Droplets(DigitalOceanClient account, RetryPolicy polling) {
                                 "this account",
                                 LIMIT,
                                 refused.said(),
-                                "Ask for a higher limit under Settings in DigitalOcean's control panel, or destroy what is not needed."));
+                                "Request a higher limit under Settings in the DigitalOcean control panel," + " or destroy resources that you no longer need."));
             }
             throw refused;
         }
     }
 
-    /** Waits until a Droplet runs; one that is off is started. */
+    /** Waits until a Droplet is running and has a public address. Powers it on if it is off. */
     Droplet running(HostTag tag, String id) throws RemoteException, InterruptedException {
         boolean started = false;
         Backoff backoff = polling.start();
@@ -116,18 +114,16 @@ record Droplets(DigitalOceanClient account, RetryPolicy polling) {
             }
         } while (backoff.awaitNext());
         throw RemoteException.stillOpen(
-                "The Droplet of host " + tag.name() + " does not run yet; apply again, which goes on waiting");
+                "The Droplet of host " + tag.name() + " is not running yet. Run `skep apply` again to continue waiting");
     }
 
-    /** Asks a Droplet's system to end, and waits until it is off. */
+    /** Shuts a Droplet down gracefully and waits until it is off. */
     void shutDown(HostTag tag, Droplet droplet) throws RemoteException, InterruptedException {
         if (droplet.runs()) {
             account.post("/droplets/" + droplet.id() + "/actions", Map.of("type", "shutdown"));
         }
         if (!polling.await(() -> !read(droplet.id()).runs())) {
-            throw RemoteException.stillOpen("The Droplet of host " + tag.name()
-                    + " does not shut down; to cut its power, type: doctl compute droplet-action power-off "
-                    + droplet.id());
+            throw RemoteException.stillOpen("The Droplet of host " + tag.name() + " did not shut down. To force it off, run `doctl compute droplet-action power-off " + droplet.id() + "`");
         }
     }
 
@@ -139,7 +135,7 @@ record Droplets(DigitalOceanClient account, RetryPolicy polling) {
         account.delete("/droplets/" + droplet.id());
         if (!polling.await(() -> account.find("/droplets/" + droplet.id()).isEmpty())) {
             throw RemoteException.stillOpen(
-                    "The Droplet of host " + tag.name() + " is still being deleted; apply again");
+                    "The Droplet of host " + tag.name() + " is still being deleted. Run the command again to continue waiting");
         }
     }
 }

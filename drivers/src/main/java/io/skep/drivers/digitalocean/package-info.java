@@ -1,4 +1,4 @@
-/** Hosts are Droplets of DigitalOcean, made through version 2 of its published API. */
+/** The driver for DigitalOcean. It provisions hosts as Droplets through version 2 of the public API. */
 @NullMarked
 package io.skep.drivers.digitalocean;
 

@@ -9,8 +9,8 @@ import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 
 /**
- * Waits until a host's own kernel runs: its disks are made at the first start, and what is missing shows only then. The
- * lines that are waited for are those of {@code host-image.sh}.
+ * Waits for a lab host that has its own kernel to boot. Its disks are created on the first boot, and missing
+ * prerequisites only become apparent then. {@code host-image.sh} prints the log lines that this class waits for.
  */
 record KernelBoot(DockerCli docker, Site site) {
 
@@ -20,21 +20,20 @@ record KernelBoot(DockerCli docker, Site site) {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** Fails with the reason where the kernel does not come up. */
+    /** Waits until the kernel is running. Fails with the reason from the host's log if it does not boot. */
     void await(LabHost started, HostTag tag) throws RemoteException, InterruptedException {
-        site.say("Starting the own kernel of host " + tag.name());
+        site.say("Booting the kernel of host " + tag.name());
         Backoff backoff = RetryPolicy.ofTimeout(LIMIT, PAUSE).start();
         String said = said(started);
         while (!said.contains(RUNS)) {
             LabHost now = LabHost.read(docker.need(LabCommands.facts(started.id())));
             if (said.contains(REFUSED) || !now.running() || !now.started().equals(started.started())) {
                 throw new RemoteException(
-                        "The own kernel of host " + tag.name() + " did not start: " + reason(said), false);
+                        "The kernel of host " + tag.name() + " did not boot: " + reason(said), false);
             }
             if (!backoff.awaitNext()) {
                 throw new RemoteException(
-                        "The own kernel of host " + tag.name() + " did not run " + LIMIT.toMinutes()
-                                + " minutes after its start; its last lines: " + reason(said),
+                        "The kernel of host " + tag.name() + " did not boot within " + LIMIT.toMinutes() + " minutes. Last output: " + reason(said),
                         true);
             }
             said = said(started);

@@ -1,4 +1,4 @@
-/** Hosts made by the plugins of Docker Machine, docs/drivers/machine-plugins.md. */
+/** The driver that provisions hosts through Docker Machine plugins. See docs/drivers/machine-plugins.md. */
 @NullMarked
 package io.skep.drivers.machine;
 

@@ -16,14 +16,17 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
- * The cloud that {@code OS_CLOUD} names in {@code clouds.yaml}, with what {@code secure.yaml} adds, as the OS_ variables that mean the same. Source:
- * openstacksdk, "Configuring OpenStack SDK Applications". No message quotes a file: it holds passwords.
+ * Reads the cloud that {@code OS_CLOUD} names from {@code clouds.yaml} and {@code secure.yaml}, and converts it to the
+ * equivalent {@code OS_*} variables. Error messages never quote these files, because they contain passwords. Source:
+ * openstacksdk, "Configuring OpenStack SDK Applications".
  */
 record CloudsFile(Map<String, String> environment) {
 
     /**
-     * What the files say, or the environment where it names a cloud by its address: never both, so that no password is told to another cloud than its
-     * own. A {@link UserError} where the files do not have that cloud.
+     * Returns the variables from the files, or the environment if it sets {@code OS_AUTH_URL} or names no cloud. The
+     * files are never combined with a URL from the environment, so a password is not sent to the wrong cloud.
+     *
+     * @throws UserError if the files do not define the cloud
      */
     Map<String, String> variables() {
         String cloud = environment.getOrDefault("OS_CLOUD", "");
@@ -34,8 +37,7 @@ record CloudsFile(Map<String, String> environment) {
         find("OS_CLIENT_CONFIG_FILE", "clouds").ifPresent(file -> add(cloud(file, cloud), variables));
         find("OS_CLIENT_SECURE_FILE", "secure").ifPresent(file -> add(cloud(file, cloud), variables));
         if (variables.isEmpty()) {
-            throw new UserError("OS_CLOUD names \"" + cloud + "\", and no clouds.yaml has it; looked in " + folders()
-                    + ". The cloud's dashboard gives one under API Access.");
+            throw new UserError("OS_CLOUD is \"" + cloud + "\", but no clouds.yaml defines that cloud. skep searched " + folders() + ". Download the file from API Access in the cloud's dashboard.");
         }
         for (String name : List.of("OS_PASSWORD", "OS_REGION_NAME", "OS_CACERT")) {
             Optional.ofNullable(environment.get(name)).ifPresent(value -> variables.putIfAbsent(name, value));
@@ -65,14 +67,14 @@ record CloudsFile(Map<String, String> environment) {
                     ? cloud
                     : Map.of();
         } catch (IOException unreadable) {
-            throw new UserError(file + " cannot be read: " + unreadable, unreadable);
+            throw new UserError("Cannot read " + file + ": " + unreadable, unreadable);
         } catch (YamlEngineException broken) {
             String place = broken instanceof MarkedYamlEngineException marked
                     ? marked.getProblemMark()
                             .map(mark -> ":" + (mark.getLine() + 1) + ":" + (mark.getColumn() + 1))
                             .orElse("")
                     : "";
-            throw new UserError(file + place + ": this is not YAML.");
+            throw new UserError(file + place + ": invalid YAML.");
         }
     }
 

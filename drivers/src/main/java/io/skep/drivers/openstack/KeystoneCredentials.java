@@ -5,19 +5,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who asks an OpenStack cloud, as the usual OS_ variables of the environment say it. Nothing of it is written or shown anywhere.
+ * The credentials for an OpenStack cloud, taken from the standard {@code OS_*} variables. They are never stored or
+ * printed.
  *
  * @param variables the environment
  */
 record KeystoneCredentials(Map<String, String> variables) {
 
-    /** The body with which Keystone v3 is asked for a token ("Authentication and token management" of its API reference). */
+    /**
+     * Returns the body of a Keystone v3 token request. Source: "Authentication and token management" in the Identity
+     * API reference.
+     */
     Map<String, Object> question() {
         Optional<String> application = variable("OS_APPLICATION_CREDENTIAL_ID");
         if (application.isPresent()) {
             Map<String, Object> credential =
                     Map.of("id", application.get(), "secret", needed("OS_APPLICATION_CREDENTIAL_SECRET"));
-            // Such a credential is for one project, so there is no scope to ask for.
+            // An application credential is bound to one project, so the request has no scope.
             return auth(
                     Map.of("methods", new String[] {"application_credential"}, "application_credential", credential));
         }
@@ -50,7 +54,7 @@ record KeystoneCredentials(Map<String, String> variables) {
                 .orElseGet(() -> Map.of("name", variable(prefix + "_NAME").orElse("Default")));
     }
 
-    /** From which side services are asked: {@code public}, {@code internal} or {@code admin}. */
+    /** Returns the endpoint interface to use: {@code public}, {@code internal} or {@code admin}. */
     String side() {
         return variable("OS_INTERFACE")
                 .or(() -> variable("OS_ENDPOINT_TYPE"))
@@ -64,8 +68,6 @@ record KeystoneCredentials(Map<String, String> variables) {
 
     String needed(String name) {
         return variable(name)
-                .orElseThrow(() -> new UserError("The environment has no " + name
-                        + ", which the driver openstack needs; type: . openrc.sh (the file that the cloud's dashboard gives under API"
-                        + " Access)"));
+                .orElseThrow(() -> new UserError("The openstack driver requires " + name + ", which is not set. Download openrc.sh from API Access" + " in the cloud's dashboard, then run `. openrc.sh`."));
     }
 }

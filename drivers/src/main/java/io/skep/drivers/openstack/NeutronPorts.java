@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The port and the floating address of a host. Both are skep's own rather than made by Nova, because so they bear marks, and because a
- * port takes only one server: a host can never be there twice.
+ * Manages the port and the floating IP of a host. skep creates both itself instead of leaving that to Nova, so that it
+ * can label them. A port also attaches to only one server, which prevents duplicate hosts.
  */
 record NeutronPorts(OpenStackClient cloud) {
 
@@ -38,7 +38,7 @@ record NeutronPorts(OpenStackClient cloud) {
                 .toList();
     }
 
-    /** The id of the port, made now where there is none, in exactly these groups. */
+    /** Creates the host's port if it is missing, puts it in exactly the given security groups, and returns its ID. */
     String ensure(HostTag tag, String network, List<String> groups) throws RemoteException, InterruptedException {
         Map<String, Object> wanted = Map.of(
                 "network_id",

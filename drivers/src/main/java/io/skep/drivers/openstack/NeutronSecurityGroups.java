@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The security group that the hosts of a topology share. Among themselves they reach what a swarm needs; from outside only what their
- * settings open. Two who change it at once must take turns.
+ * Manages the security group that a topology's hosts share. It allows swarm traffic among them, and from outside only
+ * the ports that their settings open. Callers must serialize changes to it.
  */
 record NeutronSecurityGroups(OpenStackClient cloud) {
 
-    /** What nodes of a swarm say to each other: cluster management, gossip and the overlay networks. */
+    /** The ports that swarm nodes need among themselves: cluster management, gossip and overlay networks. */
     private static final List<OpenPorts> AMONG_MEMBERS = List.of(
             new OpenPorts("tcp", 2377, 2377, ""),
             new OpenPorts("tcp", 7946, 7946, ""),
@@ -34,7 +34,7 @@ record NeutronSecurityGroups(OpenStackClient cloud) {
                 .findFirst();
     }
 
-    /** The id of the group, made now where there is none. */
+    /** Creates the group if it is missing and returns its ID. */
     String ensure(Ownership owner) throws RemoteException, InterruptedException {
         Map<String, Object> group = Map.of("name", "skep-" + owner.topology(), "description", OpenStackMetadata.description(owner));
         return IdempotentCreate.by(
@@ -45,7 +45,7 @@ record NeutronSecurityGroups(OpenStackClient cloud) {
                 .asString("");
     }
 
-    /** Lets in what is wanted and nothing else. */
+    /** Updates the inbound rules to allow exactly the given ports and the swarm ports. */
     void allow(Ownership owner, Set<OpenPorts> wanted) throws RemoteException, InterruptedException {
         Optional<JsonNode> group = of(owner);
         if (group.isEmpty()) {
@@ -88,7 +88,7 @@ record NeutronSecurityGroups(OpenStackClient cloud) {
         try {
             cloud.post(Service.NETWORK, "/security-group-rules", Map.of("security_group_rule", rule));
         } catch (OpenStackApiException refused) {
-            // A rule that is there already, made by a request whose answer was lost.
+            // The rule may already exist, created by a request whose response was lost.
             if (!refused.kind().equals("SecurityGroupRuleExists")) {
                 throw refused;
             }
@@ -105,7 +105,7 @@ record NeutronSecurityGroups(OpenStackClient cloud) {
                 from);
     }
 
-    /** Removes the group where no host is in it; whether it is gone. */
+    /** Deletes the group unless a host still uses it. Returns whether the group is gone. */
     boolean removeUnused(Ownership owner) throws RemoteException, InterruptedException {
         Optional<JsonNode> group = of(owner);
         while (group.isPresent()) {

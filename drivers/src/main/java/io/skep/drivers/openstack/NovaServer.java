@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** A server as Nova shows it in detail. */
+/** A server as returned by Nova's detailed view. */
 record NovaServer(JsonNode shown) {
 
     String id() {
@@ -17,7 +17,7 @@ record NovaServer(JsonNode shown) {
         return shown.path("name").asString("");
     }
 
-    /** {@code ACTIVE}, {@code BUILD}, {@code SHUTOFF}, {@code ERROR} ... */
+    /** Returns the Nova status, such as {@code ACTIVE}, {@code BUILD}, {@code SHUTOFF} or {@code ERROR}. */
     String status() {
         return shown.path("status").asString("");
     }
@@ -26,15 +26,15 @@ record NovaServer(JsonNode shown) {
         return status().equals("ACTIVE");
     }
 
-    /** Whether it could never be made: nothing was ever on it. */
+    /** Returns whether the server failed before its first launch, in which case it holds no data. */
     boolean stillborn() {
         return status().equals("ERROR")
                 && shown.path("OS-SRV-USG:launched_at").asString("").isEmpty();
     }
 
-    /** What Nova says of an error. */
+    /** Returns Nova's fault message. */
     String fault() {
-        return shown.path("fault").path("message").asString("Nova does not say why");
+        return shown.path("fault").path("message").asString("Nova gave no reason");
     }
 
     OpenStackMetadata marks() {
@@ -45,7 +45,7 @@ record NovaServer(JsonNode shown) {
         return new OpenStackMetadata(metadata);
     }
 
-    /** Its own address on its network; of two the one of version 4. */
+    /** Returns the server's fixed IP address, preferring IPv4. */
     Optional<String> fixedAddress() {
         Optional<String> found = Optional.empty();
         for (JsonNode network : shown.path("addresses")) {
@@ -59,7 +59,7 @@ record NovaServer(JsonNode shown) {
         return found;
     }
 
-    /** The settings it was made with, as they are written on it. */
+    /** Returns the settings that the server was created with, as stored in its metadata. */
     Entries settings() {
         TreeMap<String, Value> settings = new TreeMap<>();
         marks().metadata().forEach((key, text) -> {

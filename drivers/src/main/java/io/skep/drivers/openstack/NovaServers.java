@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The servers of a project, through Nova's API 2.1. */
+/** Manages the servers of a project through the Nova 2.1 API. */
 record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
 
-    /** The server with a host's marks, also where somebody has renamed it. */
+    /** Returns the server whose metadata identifies the host, even if it has been renamed. */
     Optional<NovaServer> of(HostTag tag) throws RemoteException, InterruptedException {
         Predicate<NovaServer> marked = server -> server.marks().is(tag);
         Optional<NovaServer> named =
@@ -26,14 +26,12 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
         return named.isPresent() ? named : all().stream().filter(marked).findFirst();
     }
 
-    /** Fails where a server bears the host's name and is not the host. */
+    /** Throws {@link ForeignHost} if another server has the host's name. */
     void refuseForeign(HostTag tag) throws RemoteException, InterruptedException {
         String name = OpenStackMetadata.nameOf(tag);
         for (NovaServer server : beginningWith(name)) {
             if (server.name().equals(name) && !server.marks().is(tag)) {
-                throw new ForeignHost("There is a server " + name + " already, and "
-                        + server.marks().whose() + "; remove it (openstack server delete " + server.id()
-                        + "), or name this host otherwise.");
+                throw new ForeignHost("A server named " + name + " already exists, and " + server.marks().whose() + ". Remove it with `openstack server delete " + server.id() + "`, or rename this host.");
             }
         }
     }
@@ -44,21 +42,24 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
                 .toList();
     }
 
-    /** Those of any lineage. */
+    /** Returns the servers of all topologies with the given name, in any lineage. */
     List<NovaServer> ofTopology(String topology) throws RemoteException, InterruptedException {
         return all().stream()
                 .filter(server -> server.marks().text(Ownership.TOPOLOGY_LABEL).equals(topology))
                 .toList();
     }
 
-    /** Nova cannot be asked by metadata. */
+    /** Lists all servers. Nova cannot filter by metadata. */
     private List<NovaServer> all() throws RemoteException, InterruptedException {
         return cloud.list(Service.COMPUTE, "/servers/detail", "servers").stream()
                 .map(NovaServer::new)
                 .toList();
     }
 
-    /** Nova takes a name for a regular expression that may fit anywhere, and so gives too many rather than too few. */
+    /**
+     * Returns the servers whose name starts with the prefix. Nova treats the name as an unanchored regular expression,
+     * so it may return too many servers but never too few.
+     */
     private List<NovaServer> beginningWith(String name) throws RemoteException, InterruptedException {
         String anywhere = URLEncoder.encode(name.replaceAll("[^A-Za-z0-9_-]", "."), StandardCharsets.UTF_8);
         return cloud.list(Service.COMPUTE, "/servers/detail?name=" + anywhere, "servers").stream()
@@ -74,14 +75,14 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
                 .asString("");
     }
 
-    /** Writes metadata beside what is there. */
+    /** Merges entries into the server's metadata. */
     void mark(NovaServer server, Map<String, String> metadata) throws RemoteException, InterruptedException {
         if (!server.marks().metadata().entrySet().containsAll(metadata.entrySet())) {
             cloud.post(Service.COMPUTE, "/servers/" + server.id() + "/metadata", Map.of("metadata", metadata));
         }
     }
 
-    /** Brings a server to run that was stopped, paused, suspended or shelved; one that is on its way is left alone. */
+    /** Starts a server that is stopped, paused, suspended or shelved. Does nothing in any other state. */
     void start(NovaServer server) throws RemoteException, InterruptedException {
         String action = switch (server.status()) {
             case "SHUTOFF" -> "os-start";
@@ -95,7 +96,7 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
         }
     }
 
-    /** Shuts a server down that runs, and waits until it is off. */
+    /** Shuts down a running server and waits until it is off. */
     void stop(HostTag tag, String id) throws RemoteException, InterruptedException {
         cloud.post(Service.COMPUTE, "/servers/" + id + "/action", Collections.singletonMap("os-stop", null));
         Backoff backoff = polling.start();
@@ -116,8 +117,7 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
                 return server;
             }
             if (server.status().equals("ERROR")) {
-                String message = "The server " + server.name() + " of host " + tag.name() + " has failed: "
-                        + server.fault() + "; type: openstack server show " + id;
+                String message = "Server " + server.name() + " of host " + tag.name() + " has failed: " + server.fault() + " (run `openstack server show " + id + "` for details)";
                 throw server.fault().startsWith(OpenStackCapacityException.ROOM)
                         ? new OpenStackCapacityException(OpenStackCapacityException.ROOM, server.fault(), message)
                         : new RemoteException(message, false);
@@ -126,7 +126,7 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
         }
     }
 
-    /** Deletes a server and waits until it is gone, because until then it holds its port. */
+    /** Deletes a server and waits until it is gone, because it holds its port until then. */
     void delete(HostTag tag, String id) throws RemoteException, InterruptedException {
         cloud.delete(Service.COMPUTE, "/servers/" + id);
         Backoff backoff = polling.start();
@@ -153,8 +153,7 @@ record NovaServers(OpenStackClient cloud, RetryPolicy polling) {
     private static void awaitNext(Backoff backoff, HostTag tag, String state)
             throws RemoteException, InterruptedException {
         if (!backoff.awaitNext()) {
-            throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state
-                    + "; type the same again, which goes on waiting");
+            throw RemoteException.stillOpen("The server of host " + tag.name() + " is still " + state + ". Run the command again to continue waiting");
         }
     }
 }

@@ -10,20 +10,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Ports that somebody from outside may reach.
+ * A range of ports that a source may connect to.
  *
  * @param protocol {@code tcp} or {@code udp}
- * @param from a range of addresses, {@code 198.51.100.0/24}
+ * @param from a CIDR range such as {@code 198.51.100.0/24}, or an empty string for the members of the security group
  */
 record OpenPorts(String protocol, int first, int last, String from) {
 
     static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
-    /** Reads {@code 443}, {@code 53/udp} or {@code 8000-8010}. */
+    /**
+     * Parses a value such as {@code 443}, {@code 53/udp} or {@code 8000-8010} as ports that are open to all IPv4
+     * addresses.
+     */
     static OpenPorts toEverybody(String written) {
         Matcher port = PORTS.matcher(written);
         if (!port.matches()) {
-            throw new IllegalArgumentException("not a port: " + written);
+            throw new IllegalArgumentException("invalid port: " + written);
         }
         int first = Integer.parseInt(port.group(1));
         return new OpenPorts(
@@ -37,7 +40,7 @@ record OpenPorts(String protocol, int first, int last, String from) {
         return from.contains(":");
     }
 
-    /** Reads what {@link #text} wrote. */
+    /** Parses the output of {@link #text}. */
     static Set<OpenPorts> read(String text) {
         return Arrays.stream(text.split(" "))
                 .filter(word -> !word.isEmpty())

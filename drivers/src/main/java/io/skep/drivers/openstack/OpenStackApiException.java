@@ -2,14 +2,18 @@ package io.skep.drivers.openstack;
 
 import io.skep.plans.remote.RemoteException;
 
-/** An OpenStack service answered, and not with what it was asked for. Nothing was changed by the request. */
+/** Signals an error response or an unreadable response from an OpenStack service. The request changed nothing. */
 final class OpenStackApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final int status;
     private final String kind;
 
-    /** @param kind as Neutron names it, {@code SecurityGroupInUse}; empty where the service names none */
+    /**
+     * Creates the exception.
+     *
+     * @param kind Neutron's error type, such as {@code SecurityGroupInUse}, or an empty string if the service gave none
+     */
     OpenStackApiException(int status, String kind, String message) {
         super(message, status == 429 || status >= 500);
         this.status = status;

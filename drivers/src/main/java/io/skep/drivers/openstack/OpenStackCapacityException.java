@@ -5,7 +5,8 @@ import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
 /**
- * A quota is used up, or no machine of the cloud has room. Nova has no codes for these two: they are known by how its sentences begin.
+ * Signals that a quota is exhausted or that no compute host has capacity. Nova has no error codes for these cases, so
+ * they are recognized by the start of its messages.
  */
 final class OpenStackCapacityException extends RemoteException {
     private static final long serialVersionUID = 1L;
@@ -16,18 +17,25 @@ final class OpenStackCapacityException extends RemoteException {
     private final String word;
     private final String said;
 
-    /** @param word the cloud's own for the reason: one of these, or {@code OverQuota}, as Neutron names it */
+    /**
+     * Creates the exception.
+     *
+     * @param word the cloud's term for the cause: {@link #QUOTA}, {@link #ROOM} or Neutron's {@code OverQuota}
+     */
     OpenStackCapacityException(String word, String said, String message) {
         super(message, false);
         this.word = word;
         this.said = said;
     }
 
-    /** The same for who asked for a server. A quota is the project's in the whole region, room is that of a zone. */
+    /**
+     * Describes the shortage for a requested flavor. A quota applies to the project in the whole region, whereas
+     * capacity is specific to a zone.
+     */
     CapacityShortage shortage(String flavor, String region, Optional<String> zone) {
         return word.equals(ROOM)
                 ? new CapacityShortage(
-                        flavor, zone.orElse(region), word, said, "Write another zone or flavor, or apply again later.")
-                : new CapacityShortage(flavor, region, word, said, "Ask for a larger quota, or destroy what is not needed.");
+                        flavor, zone.orElse(region), word, said, "Choose another zone or flavor, or run `skep apply` again later.")
+                : new CapacityShortage(flavor, region, word, said, "Request a larger quota, or destroy resources that you no longer need.");
     }
 }

@@ -16,12 +16,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One OpenStack cloud, asked as one user in one region. It logs in at the first request and again when its token has expired. Safe for
- * several threads.
+ * A client for one user and one region of an OpenStack cloud. It authenticates on the first request and again when the
+ * token expires. Thread-safe.
  */
 final class OpenStackClient {
 
-    /** A service, by its type in Keystone's catalog. */
+    /** An OpenStack service, identified by its type in the Keystone catalog. */
     enum Service {
         COMPUTE("compute", ""),
         NETWORK("network", "/v2.0");
@@ -46,7 +46,11 @@ final class OpenStackClient {
     private final HttpTransport transport;
     private @Nullable Session session;
 
-    /** @param keystone its URL, with or without /v3 */
+    /**
+     * Creates a client.
+     *
+     * @param keystone the Keystone URL, with or without {@code /v3}
+     */
     OpenStackClient(String keystone, KeystoneCredentials identity, Optional<String> region, HttpTransport transport) {
         this.keystone = keystone.replaceAll("/+$", "").replaceAll("/v3$", "");
         this.identity = identity;
@@ -54,7 +58,7 @@ final class OpenStackClient {
         this.transport = transport;
     }
 
-    /** Its region, or where it answers: what tells it from others. */
+    /** Returns the region, or the Keystone URL if no region is set, to identify the cloud in messages. */
     String place() {
         return region.orElse(keystone);
     }
@@ -71,7 +75,7 @@ final class OpenStackClient {
         return ask("PUT", service, path, body);
     }
 
-    /** Deletes something; to find it gone is success. */
+    /** Deletes a resource. Succeeds if it is already gone. */
     void delete(Service service, String path) throws RemoteException, InterruptedException {
         try {
             ask("DELETE", service, path, null);
@@ -82,7 +86,7 @@ final class OpenStackClient {
         }
     }
 
-    /** All of a list, also where the service gives it in pages. */
+    /** Returns the items from all pages of a list. */
     List<JsonNode> list(Service service, String path, String name) throws RemoteException, InterruptedException {
         List<JsonNode> all = new ArrayList<>();
         String next = path;
@@ -90,7 +94,7 @@ final class OpenStackClient {
             JsonNode page = get(service, next);
             if (!page.path(name).isArray()) {
                 throw new RemoteException(
-                        "The " + service.type + " service at " + keystone + " answers " + path + " without " + name,
+                        "The response of the " + service.type + " service at " + keystone + " to " + path + " has no " + name + " list",
                         false);
             }
             page.path(name).forEach(all::add);
@@ -116,12 +120,12 @@ final class OpenStackClient {
         return OpenStackResponses.content(JSON, answer, method + " " + path.replaceAll("\\?.*", ""));
     }
 
-    /** A session other than the one that has expired. */
+    /** Returns the current session. Authenticates first if there is none or if it is the expired one. */
     private synchronized Session session(@Nullable Session expired) throws RemoteException, InterruptedException {
         Session now = session;
         if (now == null || now.equals(expired)) {
             HttpResponse<byte[]> answer = send("POST", keystone + "/v3/auth/tokens", "", identity.question());
-            JsonNode token = OpenStackResponses.content(JSON, answer, "the login").path("token");
+            JsonNode token = OpenStackResponses.content(JSON, answer, "the authentication request").path("token");
             String id = answer.headers().firstValue("X-Subject-Token").orElse("");
             now = new Session(id, token.path("catalog"));
             session = now;
@@ -150,7 +154,7 @@ final class OpenStackClient {
         } catch (IOException lost) {
             String why = lost.getMessage() == null ? lost.getClass().getSimpleName() : lost.getMessage();
             throw new RemoteException(
-                    "No answer from the OpenStack cloud at " + url.replaceAll("\\?.*", "") + ": " + why, true);
+                    "The OpenStack cloud at " + url.replaceAll("\\?.*", "") + " did not respond: " + why, true);
         }
     }
 
@@ -168,9 +172,7 @@ final class OpenStackClient {
             }
         }
         throw new RemoteException(
-                "The OpenStack cloud at " + keystone + " has no " + identity.side() + " " + service.type + " service"
-                        + region.map(name -> " in the region " + name).orElse("")
-                        + "; type: openstack catalog list",
+                "The OpenStack cloud at " + keystone + " has no " + identity.side() + " " + service.type + " service" + region.map(name -> " in region " + name).orElse("") + ". Run `openstack catalog list` to see its services",
                 false);
     }
 }

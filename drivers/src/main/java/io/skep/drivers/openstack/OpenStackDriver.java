@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Hosts are servers of an OpenStack cloud. */
+/** Provisions hosts as servers in an OpenStack cloud. */
 public final class OpenStackDriver implements Driver, PowerControl {
 
     private record Place(String keystone, Optional<String> region) {
-        /** Fit for a file. */
+        /** Returns the name of the SSH key for this cloud. It is safe to use in a file name. */
         String keyName() {
             String host = Optional.ofNullable(URI.create(keystone).getHost()).orElse("");
             return ("openstack-" + host + region.map(name -> "-" + name).orElse("")).replaceAll("[^A-Za-z0-9.-]", "-");
@@ -38,7 +38,7 @@ public final class OpenStackDriver implements Driver, PowerControl {
     private final Map<Place, OpenStackHosts> clouds = new ConcurrentHashMap<>();
     private final Function<Optional<String>, HttpTransport> trusting;
 
-    /** The driver for whom the environment names. */
+    /** Creates a driver that reads its credentials from the environment. */
     public OpenStackDriver() {
         this(System.getenv(), RetryPolicy.ofAttempts(300, Duration.ofSeconds(3)), JdkHttpTransport::forCloud);
     }
@@ -84,11 +84,11 @@ public final class OpenStackDriver implements Driver, PowerControl {
         return hosts(site).remains(tag);
     }
 
-    /** Where the environment names no cloud there is none to ask. */
+    /** Lists the topology's hosts. The driver is unavailable if the environment names no cloud. */
     @Override
     public List<Tagged> ours(Site site) throws RemoteException, InterruptedException {
         if (identity().variable("OS_AUTH_URL").isEmpty()) {
-            throw new DriverUnavailableException("The environment has no OS_AUTH_URL.");
+            throw new DriverUnavailableException("OS_AUTH_URL is not set.");
         }
         return hosts(site).ours(site);
     }
@@ -112,7 +112,7 @@ public final class OpenStackDriver implements Driver, PowerControl {
         hosts(site).destroy(site, tag);
     }
 
-    /** Read when a cloud is asked, and not before: most runs ask none. */
+    /** Loads the credentials. This happens on demand, because most runs never contact an OpenStack cloud. */
     private KeystoneCredentials identity() {
         return new KeystoneCredentials(new CloudsFile(environment).variables());
     }

@@ -21,8 +21,9 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds, makes and destroys the hosts of one cloud. Group, port and floating address come before the server, and go after it, so that
- * what a kill leaves is found by its marks.
+ * Finds, creates and destroys the hosts in one cloud. The security group, port and floating IP are created before the
+ * server, and the port and group are deleted after it, so whatever an interrupted run leaves behind can be found by its
+ * description or metadata.
  */
 final class OpenStackHosts {
 
@@ -32,7 +33,12 @@ final class OpenStackHosts {
     private final NeutronPorts ports;
     private final NeutronSecurityGroups groups;
 
-    /** @param keyName of the key with which one logs in to these hosts; another cloud has another, as the last host takes it along */
+    /**
+     * Creates the instance for one cloud.
+     *
+     * @param keyName the name of the SSH key for these hosts. Each cloud has its own key, because the key is deleted
+     *     with the last host.
+     */
     OpenStackHosts(OpenStackClient cloud, RetryPolicy polling, String keyName) {
         this.cloud = cloud;
         this.keyName = keyName;
@@ -52,7 +58,7 @@ final class OpenStackHosts {
 
     Optional<String> remains(HostTag tag) throws RemoteException, InterruptedException {
         if (ports.floating(tag).isPresent()) {
-            return Optional.of("its floating address");
+            return Optional.of("its floating IP");
         }
         if (ports.of(tag).isPresent()) {
             return Optional.of("its port " + OpenStackMetadata.nameOf(tag));
@@ -87,7 +93,7 @@ final class OpenStackHosts {
         return found(site, tag, server);
     }
 
-    /** The host's server, made or started now where it does not run. */
+    /** Returns the host's running server, creating or starting it if necessary. */
     private NovaServer running(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
         Optional<NovaServer> there = servers.of(tag);
         if (there.filter(NovaServer::stillborn).isPresent()) {
@@ -95,10 +101,7 @@ final class OpenStackHosts {
             there = Optional.empty();
         }
         if (there.isPresent() && !key(site).exists()) {
-            throw new UserError("The key with which skep logs in to host " + tag.name() + " is gone from "
-                    + key(site).file()
-                    + ", and a server takes another only when it is made. Put the file back, or make the host anew: skep apply"
-                    + " -replace='" + tag.address() + "'");
+            throw new UserError("The SSH key for host " + tag.name() + " is missing from " + key(site).file() + ", and a server's key can only be set at creation. Restore the file, or replace the host with" + " `skep apply -replace='" + tag.address() + "'`.");
         }
         String port = connect(site, tag, wanted);
         String id = there.isPresent()
@@ -143,7 +146,7 @@ final class OpenStackHosts {
         }
     }
 
-    /** Gives a host its port, and a floating address where it is to have one. */
+    /** Creates the host's port, and its floating IP if one is configured. Returns the port's ID. */
     private String connect(Site site, HostTag tag, ServerRequest wanted) throws RemoteException, InterruptedException {
         ResourceLookup choices = wanted.choices();
         OpenStackSettings settings = wanted.settings();
@@ -154,7 +157,7 @@ final class OpenStackHosts {
         String network = choices.network(settings.text("network"));
         Optional<String> pool = settings.text("floating_pool");
         String port;
-        // Whoever removes the group as the last one must not come in between.
+        // The lock keeps a concurrent destroy of the last host from removing the group in between.
         synchronized (this) {
             key(site).ensure();
             memberOf.add(groups.ensure(tag.owner()));
@@ -166,7 +169,10 @@ final class OpenStackHosts {
         return port;
     }
 
-    /** Lets in what the settings of all hosts together open: they share one group, as few groups are granted to a project. */
+    /**
+     * Opens the union of the ports in all hosts' settings. The hosts share one security group, because projects have a
+     * low quota for groups.
+     */
     private synchronized void open(Ownership owner) throws RemoteException, InterruptedException {
         Set<OpenPorts> wanted = new HashSet<>();
         for (NovaServer server : servers.of(owner)) {

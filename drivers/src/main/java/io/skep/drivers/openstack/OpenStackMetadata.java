@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** By what skep knows again what it made: metadata of servers, and the description of all else. */
+/**
+ * The labels by which skep recognizes what it created: metadata on servers, and the description on all other resources.
+ */
 record OpenStackMetadata(Map<String, String> metadata) {
 
     static final String HOST = "io.skep.host";
@@ -27,17 +29,17 @@ record OpenStackMetadata(Map<String, String> metadata) {
                 tag.name()));
     }
 
-    /** What a server is called; no other may have that name. */
+    /** Returns the name of the host's server. No other server may have this name. */
     static String nameOf(HostTag tag) {
         return tag.owner().topology() + "-" + tag.name();
     }
 
-    /** The description of what all hosts of a topology share. */
+    /** Returns the description for resources that all hosts of a topology share. */
     static String description(Ownership owner) {
         return "skep " + owner.topology() + " " + owner.lineage();
     }
 
-    /** The description of what belongs to one host. */
+    /** Returns the description for resources of one host. */
     static String description(HostTag tag) {
         return description(tag.owner()) + " " + tag.address();
     }
@@ -58,7 +60,7 @@ record OpenStackMetadata(Map<String, String> metadata) {
                 && text(Ownership.ADDRESS_LABEL).equals(tag.address().toString());
     }
 
-    /** What the marks say, where they are those of a host. */
+    /** Returns the host that this metadata identifies, if any. */
     Optional<HostTag> hostTag() {
         if (text(Ownership.LINEAGE_LABEL).isEmpty() || text(HOST).isEmpty()) {
             return Optional.empty();
@@ -71,10 +73,10 @@ record OpenStackMetadata(Map<String, String> metadata) {
         }
     }
 
-    /** Whose it seems to be, for people. */
+    /** Describes the apparent owner, as a clause for error messages. */
     String whose() {
         return text(Ownership.TOPOLOGY_LABEL).isEmpty()
-                ? "skep did not make it"
+                ? "skep did not create it"
                 : "it belongs to " + text(Ownership.ADDRESS_LABEL) + " of topology \"" + text(Ownership.TOPOLOGY_LABEL)
                         + "\" with lineage " + text(Ownership.LINEAGE_LABEL);
     }

@@ -6,14 +6,18 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads what services answer, and says what a refusal means. */
+/** Parses the responses of OpenStack services and translates errors into exceptions. */
 final class OpenStackResponses {
 
     private static final int LONGEST = 200;
 
     private OpenStackResponses() {}
 
-    /** The content of an answer. What was asked is named as in the API reference, without the question's content. */
+    /**
+     * Returns the JSON body of a successful response, and throws for an error response.
+     *
+     * @param asked names the request in messages, as the API reference does and without its body
+     */
     static JsonNode content(JsonMapper json, HttpResponse<byte[]> answer, String asked) throws RemoteException {
         JsonNode content = read(json, answer);
         int status = answer.statusCode();
@@ -23,8 +27,7 @@ final class OpenStackResponses {
         String said = said(content);
         String kind = content.path("NeutronError").path("type").asString("");
         if (kind.equals("OverQuota") || said.startsWith(OpenStackCapacityException.QUOTA)) {
-            String message = "The OpenStack cloud does not allow " + asked + ": " + said
-                    + ". Ask for a larger quota, or destroy what is not needed";
+            String message = "The OpenStack cloud denied " + asked + ": " + said + ". Request a larger quota, or destroy resources that you no longer need";
             throw new OpenStackCapacityException(kind.isEmpty() ? OpenStackCapacityException.QUOTA : kind, said, message);
         }
         throw new OpenStackApiException(
@@ -32,11 +35,11 @@ final class OpenStackResponses {
                 kind,
                 switch (status) {
                     case 401 ->
-                        "The OpenStack cloud does not accept the credentials of the environment (OS_...): " + said;
-                    case 403 -> "The OpenStack cloud does not allow " + asked + ": " + said;
-                    case 409 -> "The OpenStack cloud refuses " + asked + " as things are now: " + said;
-                    case 413, 429 -> "The OpenStack cloud takes no more requests for now; apply again later: " + said;
-                    default -> "The OpenStack cloud refuses " + asked + " (HTTP " + status + "): " + said;
+                        "The OpenStack cloud rejected the credentials from the environment (OS_*): " + said;
+                    case 403 -> "The OpenStack cloud denied " + asked + ": " + said;
+                    case 409 -> "The OpenStack cloud rejected " + asked + " because of a conflict: " + said;
+                    case 413, 429 -> "The OpenStack cloud is rate limiting requests: " + said + ". Run the command again later";
+                    default -> "The OpenStack cloud rejected " + asked + " (HTTP " + status + "): " + said;
                 });
     }
 
@@ -50,11 +53,11 @@ final class OpenStackResponses {
             throw new OpenStackApiException(
                     502,
                     "",
-                    "Something other than OpenStack answers at " + answer.uri().getHost());
+                    "The response from " + answer.uri().getHost() + " is not JSON, so it did not come from an OpenStack service");
         }
     }
 
-    /** Each service wraps its message in one object of a name of its own. */
+    /** Extracts the error message. Each service wraps it in an object with a different name. */
     private static String said(JsonNode content) {
         for (JsonNode inner : content) {
             String line = inner.path("message").asString("").lines().findFirst().orElse("");
@@ -62,6 +65,6 @@ final class OpenStackResponses {
                 return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
             }
         }
-        return "it does not say why";
+        return "no reason given";
     }
 }

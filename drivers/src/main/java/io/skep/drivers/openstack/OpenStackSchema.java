@@ -10,9 +10,9 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What may be written in {@code driver "openstack" {}}. */
+/** Defines the settings of a {@code driver "openstack"} block. */
 final class OpenStackSchema {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String FLAGS = """
             auth-url           auth_url
             region             region

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The settings of one host, by what they mean. */
+/** Provides typed access to the settings of one host. */
 record OpenStackSettings(Entries written) {
 
     Optional<String> text(String name) {
@@ -30,7 +30,7 @@ record OpenStackSettings(Entries written) {
         return text("user").orElse(OpenStackSchema.USUAL_USER);
     }
 
-    /** Least processors and MiB of memory. */
+    /** Returns the minimum number of CPUs. */
     long cpus() {
         return Values.longOf(written, "cpus").orElse(1L);
     }
@@ -41,7 +41,7 @@ record OpenStackSettings(Entries written) {
                 .orElse(1L);
     }
 
-    /** In GiB, as volumes are made; rounded up. */
+    /** Returns the disk size rounded up to GiB, the unit in which volumes are created. */
     Optional<Long> diskInGigabytes() {
         return Values.longOf(written, "disk_size").map(bytes -> (bytes + (1 << 30) - 1) >> 30);
     }
@@ -50,7 +50,7 @@ record OpenStackSettings(Entries written) {
         return Values.textsOf(written, "security_groups");
     }
 
-    /** What the world may do with this host. */
+    /** Returns the ports that are open to sources outside the topology. */
     Set<OpenPorts> openings() {
         Set<OpenPorts> openings = new LinkedHashSet<>();
         Values.textsOf(written, "ssh_from").forEach(from -> openings.add(new OpenPorts("tcp", 22, 22, from)));
@@ -58,7 +58,10 @@ record OpenStackSettings(Entries written) {
         return openings;
     }
 
-    /** The settings that make it this very machine, as they are written on it, so that a lost record can be made good. */
+    /**
+     * Returns the non-secret settings whose change forces a replacement. They are stored in the server's metadata so
+     * that a lost state can be recovered.
+     */
     Map<String, String> lasting() {
         TreeMap<String, String> lasting = new TreeMap<>();
         for (Attribute attribute : OpenStackSchema.SCHEMA.attributes()) {
@@ -70,7 +73,9 @@ record OpenStackSettings(Entries written) {
         return lasting;
     }
 
-    /** Reads one that {@link #lasting} wrote; one of another skep that is not known here is kept as text. */
+    /**
+     * Parses a value that {@link #lasting} produced. An unknown setting from another version of skep is kept as text.
+     */
     static Value read(String name, String text) {
         return switch (OpenStackSchema.SCHEMA
                 .attribute(name)
@@ -92,22 +97,20 @@ record OpenStackSettings(Entries written) {
     static List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (absent(settings, "ssh_from") && absent(settings, "security_groups")) {
-            problems.add("Nobody could log in: write from where one may, ssh_from = [\"198.51.100.7/32\"],"
-                    + " or security_groups that allow it.");
+            problems.add("No address is allowed to connect by SSH. Set ssh_from, such as ssh_from = [\"198.51.100.7/32\"]," + " or list security_groups that allow SSH.");
         }
         if (!absent(settings, "flavor") && !(absent(settings, "cpus") && absent(settings, "memory"))) {
-            problems.add("A flavor settles cpus and memory: write either the flavor or these.");
+            problems.add("flavor determines cpus and memory. Set either flavor, or cpus and memory.");
         }
         for (String from : Values.textsOf(settings, "ssh_from")) {
             if (Cidr.parse(from).isEmpty()) {
                 problems.add(
-                        "ssh_from: \"" + from + "\" is no range of addresses; one looks like \"198.51.100.7/32\".");
+                        "ssh_from: \"" + from + "\" is not a valid CIDR range. Use a value such as \"198.51.100.7/32\".");
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!OpenPorts.PORTS.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port
-                        + "\" is no port; one looks like \"443\", \"53/udp\" or \"8000-8010\".");
+                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
         return problems;

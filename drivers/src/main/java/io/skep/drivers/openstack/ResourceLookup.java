@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Finds what settings name in a cloud: images, flavors, networks, groups. */
+/** Resolves the images, flavors, networks and security groups that settings refer to. */
 record ResourceLookup(OpenStackClient cloud) {
 
-    /** The image of an id or name, or the newest whose name fits a pattern. */
+    /** Returns the image with the given ID or name, or the newest image whose name matches the pattern. */
     JsonNode image(String written) throws RemoteException, InterruptedException {
         List<JsonNode> images = cloud.list(Service.COMPUTE, "/images/detail?status=ACTIVE", "images");
         Pattern pattern = Pattern.compile("\\Q" + written.replace("*", "\\E.*\\Q") + "\\E");
@@ -24,7 +24,7 @@ record ResourceLookup(OpenStackClient cloud) {
                 .orElseThrow(() -> missing("image", written, images));
     }
 
-    /** The flavor that is written, or the smallest with enough processors and memory. */
+    /** Returns the configured flavor, or the smallest one with enough CPUs and memory. */
     JsonNode flavor(OpenStackSettings settings) throws RemoteException, InterruptedException {
         List<JsonNode> flavors = cloud.list(Service.COMPUTE, "/flavors/detail", "flavors");
         Optional<String> written = settings.text("flavor");
@@ -43,7 +43,7 @@ record ResourceLookup(OpenStackClient cloud) {
                         "flavor", settings.cpus() + " cpus and " + settings.memoryInMegabytes() + " MiB", flavors));
     }
 
-    /** The network that is written, or the only one that is not a way out. */
+    /** Returns the ID of the configured network, or of the project's only internal network. */
     String network(Optional<String> written) throws RemoteException, InterruptedException {
         List<JsonNode> networks = cloud.list(Service.NETWORK, "/networks", "networks");
         if (written.isPresent()) {
@@ -53,8 +53,7 @@ record ResourceLookup(OpenStackClient cloud) {
                 .filter(network -> !network.path("router:external").asBoolean(false))
                 .toList();
         if (inner.size() != 1) {
-            throw new UserError("The project has " + inner.size() + " networks; write which: network = \"...\", one of "
-                    + names(networks) + ".");
+            throw new UserError("Cannot choose a network, because the project has " + inner.size() + " internal networks. Set network = \"...\" to one of: " + names(networks) + ".");
         }
         return text(inner.getFirst(), "id");
     }
@@ -76,8 +75,7 @@ record ResourceLookup(OpenStackClient cloud) {
                 .toList();
         if (fitting.size() > 1) {
             String ids = fitting.stream().map(each -> text(each, "id")).collect(Collectors.joining(", "));
-            throw new UserError("There are " + fitting.size() + " of the " + kind + " \"" + written
-                    + "\"; write the id of one: " + ids + ".");
+            throw new UserError("The " + kind + " name \"" + written + "\" matches " + fitting.size() + " resources. Use one of these IDs instead: " + ids + ".");
         }
         if (fitting.isEmpty()) {
             throw missing(kind, written, all);
@@ -86,7 +84,7 @@ record ResourceLookup(OpenStackClient cloud) {
     }
 
     private static UserError missing(String kind, String written, List<JsonNode> all) {
-        return new UserError("The OpenStack cloud has no " + kind + " \"" + written + "\"; it has " + names(all) + ".");
+        return new UserError("The OpenStack cloud has no " + kind + " \"" + written + "\". Available: " + names(all) + ".");
     }
 
     private static String names(List<JsonNode> all) {

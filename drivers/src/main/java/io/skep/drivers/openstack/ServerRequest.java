@@ -13,10 +13,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** What Nova is asked for when a host is made; the server is whole from the first moment, or not there. */
+/**
+ * Builds the Nova request that creates a host. One request carries the whole configuration, so a server is never partly
+ * configured.
+ */
 record ServerRequest(ResourceLookup choices, OpenStackSettings settings) {
 
-    /** @param loginLine the public key that may log in */
+    /**
+     * Returns the body of the request.
+     *
+     * @param loginLine the public SSH key that is authorized to log in
+     */
     Map<String, Object> asked(HostTag tag, String port, String loginLine) throws RemoteException, InterruptedException {
         SshKey hostKey = SshKey.make(tag.name());
         TreeMap<String, Object> server = new TreeMap<>();
@@ -41,13 +48,13 @@ record ServerRequest(ResourceLookup choices, OpenStackSettings settings) {
         return server;
     }
 
-    /** What those who have no server for want of room or quota lack. */
+    /** Describes the shortage of capacity or quota that prevented this server from being created. */
     CapacityShortage shortage(OpenStackCapacityException lacking) throws RemoteException, InterruptedException {
         String flavor = choices.flavor(settings).path("name").asString("");
         return lacking.shortage(flavor, choices.cloud().place(), settings.text("zone"));
     }
 
-    /** What is written on the server, except its host key, which never changes. */
+    /** Returns the server's metadata, except for the host key, which is set once at creation. */
     OpenStackMetadata metadata(HostTag tag) {
         TreeMap<String, String> metadata = new TreeMap<>(Values.textMapOf(settings.written(), "metadata"));
         settings.lasting().forEach((name, text) -> metadata.put(OpenStackMetadata.SETTING + name, text));

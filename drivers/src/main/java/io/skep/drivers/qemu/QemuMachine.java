@@ -25,12 +25,18 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Makes, starts, stops and removes one machine in its folder. Its marks come first and go last. */
+/**
+ * Creates, starts, stops and removes one QEMU machine in its directory. The machine's metadata is written first and
+ * deleted last.
+ */
 record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
 
     private static final RetryPolicy SHUTDOWN = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
-    /** Makes a machine that was never started; one that is left half made lacks its last mark. */
+    /**
+     * Creates a machine without starting it. The completion marker is written last, so a partly created machine does
+     * not have it.
+     */
     void make(HostTag tag, QemuSettings settings, Path image) throws RemoteException, InterruptedException {
         VmSettings machine = settings.machine();
         Set<String> taken =
@@ -43,19 +49,22 @@ record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
             qemu.need(QemuCommands.disk(image, packed, folder.disk(), machine.disk()));
         } catch (IOException failed) {
             throw new RemoteException(
-                    "cannot make the disk of host " + tag.name() + ": " + failed.getMessage(), false, failed);
+                    "Cannot create the disk of host " + tag.name() + ": " + failed.getMessage(), false, failed);
         }
         seed(folder, tag, settings).marked(QemuDirectory.WHOLE, Values.bool(true));
     }
 
-    /** Brings a whole machine to where it runs as it should, with the size and the login key that are wanted. */
+    /**
+     * Ensures that a fully created machine is running with the desired size and SSH key. Restarts it if either has
+     * changed.
+     */
     void bringUp(HostTag tag, QemuSettings settings) throws RemoteException, InterruptedException {
         QemuDirectory folder = folders.find(tag).orElseThrow();
         boolean known = folder.lets(new LoginKey(site, "qemu"));
         Entries wanted = VmSettings.kept(site.settings());
         Entries has = Values.entriesOf(folder.marks(), QemuDirectory.SETTINGS);
         if (known && QemuSettings.runAlike(has, wanted) && runs(folder)) {
-            // Does nothing to one that was not paused.
+            // Has no effect unless the machine is paused.
             qemu.tell(folder.socket(), "cont");
             return;
         }
@@ -99,7 +108,7 @@ record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
         return folder.marked(QemuDirectory.HOST_KEY, line).marked(QemuDirectory.LOGIN, Values.text(login));
     }
 
-    /** Asks the system to end, and cuts its power where it does not. */
+    /** Shuts the machine down gracefully, and forces it off if that times out. */
     void shutDown(QemuDirectory folder) throws RemoteException, InterruptedException {
         if (!runs(folder)) {
             return;
@@ -115,11 +124,11 @@ record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
     void cutPower(QemuDirectory folder) throws RemoteException, InterruptedException {
         qemu.tell(folder.socket(), "quit");
         if (!RetryPolicy.ofAttempts(101, Duration.ofMillis(100)).await(() -> !runs(folder))) {
-            throw new RemoteException("The machine in " + folder.path() + " does not end; see its pid file", true);
+            throw new RemoteException("The QEMU process of the machine in " + folder.path() + " did not exit. See the PID file in that directory", true);
         }
     }
 
-    /** Removes a machine with all its files, its marks last. */
+    /** Removes a machine and all its files, deleting its metadata last. */
     void remove(QemuDirectory folder) throws RemoteException, InterruptedException {
         if (runs(folder)) {
             cutPower(folder);
@@ -128,7 +137,7 @@ record QemuMachine(Qemu qemu, QemuDirectories folders, Site site) {
         try {
             Files.delete(folder.path());
         } catch (IOException failed) {
-            throw new RemoteException("cannot remove " + folder.path() + ": " + failed.getMessage(), false, failed);
+            throw new RemoteException("Cannot remove " + folder.path() + ": " + failed.getMessage(), false, failed);
         }
     }
 }

@@ -28,12 +28,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes hosts in the simulated world of skep's own folder. Their endpoints lead to that world and nowhere else: no SSH
- * server has such a host key.
+ * Creates simulated hosts, which are stored in skep's data directory. Their endpoints can only reach the simulation,
+ * because no real SSH server has such a host key.
  */
 public final class SimulatedDriver implements Driver, PowerControl {
 
-    /** What a simulated host's key begins with; its machine's number follows. */
+    /** The prefix of a simulated host key. The machine's number follows it. */
     public static final String HOST_KEY = "simulated ";
 
     private static final String IMAGE = "debian-12";
@@ -69,12 +69,10 @@ public final class SimulatedDriver implements Driver, PowerControl {
         List<String> problems = new ArrayList<>();
         Values.textOf(settings, "image")
                 .filter(image -> !IMAGES.contains(image))
-                .ifPresent(image -> problems.add("There is no image \"" + image + "\"; there are "
-                        + String.join(", ", new TreeSet<>(IMAGES)) + "."));
+                .ifPresent(image -> problems.add("Unknown image \"" + image + "\". Valid images: " + String.join(", ", new TreeSet<>(IMAGES)) + "."));
         for (String fault : Values.entriesOf(settings, "faults").entries().keySet()) {
             if (!RATES.contains(fault)) {
-                problems.add("There is no fault \"" + fault + "\"; there are " + String.join(", ", new TreeSet<>(RATES))
-                        + ".");
+                problems.add("Unknown fault \"" + fault + "\". Valid faults: " + String.join(", ", new TreeSet<>(RATES)) + ".");
             }
         }
         return problems;
@@ -100,7 +98,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
     @Override
     public Found create(Site site, HostTag tag) throws RemoteException, InterruptedException {
         Optional<Found> existing = find(site, tag);
-        // A machine of an earlier release stays without a key: its team has never had to share one.
+        // A machine created by an earlier release stays keyless, because its team has never had to share a key.
         boolean keyless = existing.isPresent() && SimulatedMachines.at(site.ownFolder()).needsNoKey(tag);
         String faults = faults(Values.entriesOf(site.settings(), "faults"));
         return found(
@@ -117,7 +115,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
                                 keyless ? "" : key(site).ensure()));
     }
 
-    /** What the setting {@code faults} says, as a machine keeps it. */
+    /** Encodes the {@code faults} setting in the format that a simulated machine stores. */
     public static String faults(Entries rates) {
         return rates.entries().entrySet().stream()
                 .map(each -> each.getKey() + "=" + ValuePrinter.line(each.getValue()))
@@ -144,10 +142,7 @@ public final class SimulatedDriver implements Driver, PowerControl {
 
     private static void checkOurs(SimulatedMachine machine, HostTag tag) {
         if (!machine.tag().equals(tag)) {
-            throw new ForeignHost("There is a simulated machine for " + tag.name() + " already; it belongs to "
-                    + machine.tag().address() + " of the topology "
-                    + machine.tag().owner().topology() + " (lineage "
-                    + machine.tag().owner().lineage() + "). Rename one of them.");
+            throw new ForeignHost("A simulated machine for " + tag.name() + " already exists, and it belongs to " + machine.tag().address() + " of topology " + machine.tag().owner().topology() + " (lineage " + machine.tag().owner().lineage() + "). Rename one of the hosts.");
         }
     }
 

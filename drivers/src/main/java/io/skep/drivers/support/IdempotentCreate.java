@@ -3,17 +3,20 @@ package io.skep.drivers.support;
 import io.skep.plans.remote.RemoteException;
 import java.util.Optional;
 
-/** Makes something in a cloud at most once: it is looked for first, and again where nobody knows what became of making it. */
+/**
+ * Creates a cloud resource at most once. Looks for the resource before creating it, and again if the outcome of the
+ * create request is unknown.
+ */
 public final class IdempotentCreate {
 
-    /** A question to a cloud. */
+    /** A request to a cloud API. */
     public interface Asking<T> {
         T ask() throws RemoteException, InterruptedException;
     }
 
     private IdempotentCreate() {}
 
-    /** What {@code look} finds, or else what {@code make} gives. */
+    /** Returns the resource that {@code find} returns, or else the one that {@code create} returns. */
     public static <T> T by(Asking<Optional<T>> look, Asking<T> make) throws RemoteException, InterruptedException {
         Optional<T> there = look.ask();
         if (there.isPresent()) {

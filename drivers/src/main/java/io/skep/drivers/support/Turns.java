@@ -9,17 +9,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
-/** Keeps the hosts that this process makes at once within each driver's {@link Driver#atOnce limit}. Safe for several threads. */
+/**
+ * Limits how many hosts this process creates concurrently to each driver's {@link Driver#atOnce limit}. Thread-safe.
+ */
 public final class Turns {
     private static final Map<String, Semaphore> FREE = new ConcurrentHashMap<>();
 
     private Turns() {}
 
-    /** Makes a host once it is its turn. */
+    /** Creates a host, first waiting until the driver is below its limit. */
     public static Found create(Driver driver, Site site, HostTag tag) throws RemoteException, InterruptedException {
         Semaphore free = FREE.computeIfAbsent(driver.name(), _ -> new Semaphore(driver.atOnce(), true));
         if (!free.tryAcquire()) {
-            site.say("waiting: " + driver.name() + " makes " + driver.atOnce() + " hosts at a time");
+            site.say("Waiting: the " + driver.name() + " driver creates at most " + driver.atOnce() + " hosts at a time");
             free.acquire();
         }
         try {

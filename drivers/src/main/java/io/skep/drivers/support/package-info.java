@@ -1,4 +1,6 @@
-/** What the cloud drivers share. */
+/**
+ * Code that drivers share, such as idempotent creation, concurrency limits and access to skep's installation directory.
+ */
 @NullMarked
 package io.skep.drivers.support;
 

@@ -19,22 +19,28 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The network in which this machine reaches the hosts of all topologies that ask for {@code host_only}. It is made once, where no other network of
- * this machine is, and stays when they go, as the disks of images do.
+ * The host-only network through which this machine reaches the hosts of all topologies that set {@code host_only}. It
+ * is created once, in a subnet that overlaps no other network of this machine. Like cached image disks, it stays after
+ * the hosts are destroyed.
  *
- * @param adapter VirtualBox's interface on this machine, {@code vboxnet1}
+ * @param adapter VirtualBox's interface on this machine, such as {@code vboxnet1}
  */
 record HostOnlyNetwork(String adapter, Cidr subnet) {
     private static final String MARK = "io.skep.host-only";
     private static final Pattern LISTED = Pattern.compile("(?ms)^Name: +([^\\n]+)$.*?^IPAddress: +(\\S+)");
     private static final Pattern MADE = Pattern.compile("Interface '(.+)' was successfully created");
 
-    /** VirtualBox allows 192.168.56.0/21 unless root says otherwise, and gives the first of those to every new interface. */
+    /**
+     * The candidate addresses. VirtualBox allows only 192.168.56.0/21 unless root configures other ranges, and assigns
+     * the first /24 of it to every new interface.
+     */
     private static final List<String> ADDRESSES = IntStream.rangeClosed(57, 63)
             .mapToObj(third -> "192.168." + third + ".1")
             .toList();
 
-    /** The network, made or finished now where it is not there; only one process at a time may ask. */
+    /**
+     * Returns the network, creating it or completing its setup if necessary. Only one process may call this at a time.
+     */
     static HostOnlyNetwork ensure(VBoxManage box) throws RemoteException, InterruptedException {
         Map<String, String> interfaces = LISTED.matcher(box.need(VBoxCommands.hostOnlyInterfaces()))
                 .results()
@@ -55,15 +61,14 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
         return new HostOnlyNetwork(adapter, subnetOf(address));
     }
 
-    /** This machine's address in the first network that overlaps no other. */
+    /** Returns this machine's address in the first candidate subnet that overlaps none of the given ones. */
     static String free(List<Cidr> taken) {
         return ADDRESSES.stream()
                 .filter(address -> taken.stream().noneMatch(subnetOf(address)::overlaps))
                 .findFirst()
                 .orElseThrow(
                         () -> new UserError(
-                                "All of 192.168.57.0 to 192.168.63.255, where VirtualBox allows host-only networks, is in use on this machine."
-                                        + " Name an interface that is there with adapter and subnet; to see them, type: VBoxManage list hostonlyifs"));
+                                "Cannot create a host-only network: VirtualBox allows 192.168.57.0 to 192.168.63.255, and all of it" + " is in use on this machine. Set adapter and subnet to use an existing interface." + " Run `VBoxManage list hostonlyifs` to list the interfaces."));
     }
 
     private static Cidr subnetOf(String address) {
@@ -87,13 +92,13 @@ record HostOnlyNetwork(String adapter, Cidr subnet) {
         String said = box.need(VBoxCommands.createHostOnly());
         Matcher name = MADE.matcher(said);
         if (!name.find()) {
-            throw new RemoteException("VBoxManage does not tell which host-only interface it made: " + said, false);
+            throw new RemoteException("Cannot find the name of the new host-only interface in the output of VBoxManage: " + said, false);
         }
         box.need(VBoxCommands.mark("global", MARK, name.group(1)));
         return name.group(1);
     }
 
-    /** A host's settings as if this network were written there. */
+    /** Returns a host's settings with this network's adapter and subnet filled in. */
     Entries in(Entries settings) {
         return settings.with("adapter", Values.text(adapter)).with("subnet", Values.text(subnet.toString()));
     }

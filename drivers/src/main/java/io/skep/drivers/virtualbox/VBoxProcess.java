@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The VBoxManage command of this machine, by its name on the PATH or by its file. */
+/** Runs the local VBoxManage executable, given as a name on the PATH or as a file path. */
 record VBoxProcess(String program) implements VBoxManage {
 
     private static final RetryPolicy RETRIES = RetryPolicy.ofAttempts(10, Duration.ofMillis(300));
 
-    /** Even to look at a machine takes a session on it, so two calls at once, of any program, may refuse each other. */
+    /**
+     * Runs the command and retries on lock conflicts. Even reading a machine opens a session on it, so concurrent calls
+     * from any programs can make each other fail.
+     */
     @Override
     public CommandResult run(VBoxCommand command) throws RemoteException, InterruptedException {
         CommandResult output = once(command);
@@ -29,7 +32,10 @@ record VBoxProcess(String program) implements VBoxManage {
         return output;
     }
 
-    /** Whether it failed for another call and did nothing. VBoxManage tells that in words only. */
+    /**
+     * Returns whether the command failed without effect because of a concurrent call. VBoxManage reports this only in
+     * its error text.
+     */
     private static boolean collided(VBoxCommand command, CommandResult output) {
         String said = output.err();
         boolean reads = Set.of("list", "showvminfo", "getextradata")
@@ -46,20 +52,17 @@ record VBoxProcess(String program) implements VBoxManage {
             return LocalProcess.quiet(words, command.limit()).run();
         } catch (IOException missing) {
             throw new DriverUnavailableException(
-                    "VBoxManage cannot be started (" + missing.getMessage()
-                            + "); install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
+                    "Cannot start VBoxManage (" + missing.getMessage() + "). Install VirtualBox 7 from virtualbox.org or your system's packages, and put VBoxManage on the PATH");
         }
     }
 
     @Override
     public Optional<String> hindrance() throws RemoteException, InterruptedException {
-        // Oracle's packages and Debian's both warn of it before whatever they are asked, each in words of its own.
+        // Oracle's and Debian's packages both warn about a missing kernel driver on every command, in different words.
         CommandResult said = run(VBoxCommands.version());
         if (!(said.out() + said.err()).contains("vboxdrv")) {
             return Optional.empty();
         }
-        return Optional.of("VirtualBox's kernel driver is not loaded,"
-                + " so no virtual machine can run here; install the packages virtualbox-dkms and linux-headers-amd64,"
-                + " or type /sbin/vboxconfig, then: modprobe vboxdrv");
+        return Optional.of("VirtualBox's kernel driver is not loaded, so no virtual machine can run on this machine." + " Install the packages virtualbox-dkms and linux-headers-amd64, or run `/sbin/vboxconfig`." + " Then run `modprobe vboxdrv`.");
     }
 }

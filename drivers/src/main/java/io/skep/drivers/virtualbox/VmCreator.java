@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes one machine up to its first start; one that is left half made lacks its last mark. */
+/**
+ * Creates one VirtualBox machine without starting it. Its access marker is written last, so a partly created machine
+ * does not have it.
+ */
 record VmCreator(VBoxManage box, VirtualMachines others, Site site) {
 
     void make(HostTag tag, VirtualBoxSettings settings, Path base) throws RemoteException, InterruptedException {

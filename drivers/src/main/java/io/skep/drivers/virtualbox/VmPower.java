@@ -8,12 +8,18 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.retry.RetryPolicy;
 import java.time.Duration;
 
-/** Turns a whole machine off, or brings it to where it runs as it should: started, resumed, with another size or another login key. */
+/**
+ * Controls the power state of a fully created VirtualBox machine: starts, resumes and stops it, and restarts it to
+ * apply a new size or SSH key.
+ */
 record VmPower(VBoxManage box, Site site) {
 
     private static final RetryPolicy SHUTDOWN = RetryPolicy.ofAttempts(91, Duration.ofSeconds(1));
 
-    /** Gives whether it was not up already. */
+    /**
+     * Ensures that the machine is running with the desired size and SSH key. Returns whether it had to be started or
+     * resumed.
+     */
     boolean bringUp(HostTag tag, VirtualBoxSettings settings) throws RemoteException, InterruptedException {
         VirtualMachine machine = read(tag);
         boolean known = machine.lets(new LoginKey(site, "virtualbox"));
@@ -40,7 +46,7 @@ record VmPower(VBoxManage box, Site site) {
 
     private void start(VirtualMachine machine, HostTag tag) throws RemoteException, InterruptedException {
         int port = machine.sshPort().orElse(0);
-        // While the machine was off, somebody else may have taken its port. A saved one cannot be changed.
+        // Another process may have taken the port while the machine was off. A saved machine cannot be reconfigured.
         if (!machine.saved() && (port == 0 || !FreePort.free(port))) {
             int other = FreePort.choose(VirtualMachines.list(box).sshPorts(), tag);
             if (port != 0) {
@@ -51,7 +57,7 @@ record VmPower(VBoxManage box, Site site) {
         box.need(VBoxCommands.start(machine.id()));
     }
 
-    /** Asks the system to end, and cuts its power where it does not. */
+    /** Shuts the machine down gracefully, and forces it off if that times out. */
     void shutDown(VirtualMachine machine) throws RemoteException, InterruptedException {
         String id = machine.id();
         if (machine.saved()) {
@@ -68,14 +74,14 @@ record VmPower(VBoxManage box, Site site) {
         }
     }
 
-    /** Writes what it has in memory to a file, and ends it. */
+    /** Saves the machine's memory to a file and stops it. */
     void save(VirtualMachine machine) throws RemoteException, InterruptedException {
         if (!machine.off() && !machine.saved()) {
             box.need(VBoxCommands.save(machine.id()));
         }
     }
 
-    /** Ends it at once; what was saved of its memory is dropped. */
+    /** Forces the machine off immediately and discards any saved state. */
     void cutPower(VirtualMachine machine) throws RemoteException, InterruptedException {
         if (machine.saved()) {
             box.need(VBoxCommands.discardSaved(machine.id()));
@@ -83,7 +89,7 @@ record VmPower(VBoxManage box, Site site) {
             try {
                 box.need(VBoxCommands.powerOff(machine.id()));
             } catch (RemoteException refused) {
-                // One that has just ended by itself refuses this, which is as good.
+                // The command fails if the machine has just stopped by itself, which is also a success.
                 if (!VirtualMachines.list(box).read(machine.id()).off()) {
                     throw refused;
                 }

@@ -18,26 +18,27 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Fetches one large file. What an earlier try left is taken up where the server says that its file is still the same, else thrown away.
+ * Downloads one large file. Resumes a partial download if the server confirms that the file is unchanged, and otherwise
+ * starts over.
  *
- * @param lines told of every tenth that came
+ * @param lines receives a progress message for every 10% downloaded
  */
 record Download(URI from, Path to, Consumer<String> lines) {
 
     private static final JdkHttpTransport TRANSPORT = JdkHttpTransport.forDownloads();
 
-    /** The file is there afterwards, whole. */
+    /** Downloads the file and verifies its checksum. The target file appears only once it is complete. */
     void run(Optional<Checksum> expected) throws IOException, InterruptedException {
         boolean resumed = Files.exists(part());
         fetch();
         if (resumed && !whole(expected)) {
-            lines.accept("What an earlier try left of " + to.getFileName() + " is broken; fetching it anew");
+            lines.accept("The partial download of " + to.getFileName() + " is corrupt. Downloading it again");
             forget();
             fetch();
         }
         if (!whole(expected)) {
             forget();
-            throw new IOException("what came is not what its checksum is of");
+            throw new IOException("the downloaded file does not match its checksum");
         }
         Files.move(part(), to, StandardCopyOption.ATOMIC_MOVE);
         Files.deleteIfExists(version());
@@ -47,13 +48,13 @@ record Download(URI from, Path to, Consumer<String> lines) {
         return expected.isEmpty() || expected.get().matches(part());
     }
 
-    /** A short text. */
+    /** Downloads a short text file. */
     static String text(URI from) throws IOException, InterruptedException {
         HttpRequest request =
                 HttpRequest.newBuilder(from).timeout(Duration.ofSeconds(60)).build();
         HttpResponse<String> answer = TRANSPORT.send(request, BodyHandlers.ofString());
         if (answer.statusCode() != 200) {
-            throw new IOException(from + " answers " + answer.statusCode());
+            throw new IOException(from + " returned HTTP " + answer.statusCode());
         }
         return answer.body();
     }
@@ -77,10 +78,10 @@ record Download(URI from, Path to, Consumer<String> lines) {
                     write(answer, body, 0);
                 }
                 case 416 -> {
-                    // All of it had come before the last try ended.
-                    lines.accept("Fetched " + to.getFileName());
+                    // The previous attempt had already received the whole file.
+                    lines.accept("Downloaded " + to.getFileName());
                 }
-                default -> throw new IOException("the server answers " + answer.statusCode());
+                default -> throw new IOException("the server returned HTTP " + answer.statusCode());
             }
         }
     }
@@ -88,14 +89,14 @@ record Download(URI from, Path to, Consumer<String> lines) {
     private void write(HttpResponse<?> answer, InputStream body, long there) throws IOException {
         long size = there + answer.headers().firstValueAsLong("Content-Length").orElse(0);
         lines.accept(
-                (there > 0 ? "Fetching the rest of " : "Fetching ") + from + ", " + ((size - there) >> 20) + " MB");
+                (there > 0 ? "Downloading the rest of " : "Downloading ") + from + " (" + ((size - there) >> 20) + " MB)");
         long came = there;
         try (OutputStream file = Files.newOutputStream(part(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             byte[] piece = new byte[1 << 18];
             for (int read = body.read(piece); read >= 0; read = body.read(piece)) {
                 file.write(piece, 0, read);
                 if (size > 0 && (came + read) * 10 / size > came * 10 / size) {
-                    lines.accept("Fetched " + (came + read) * 10 / size * 10 + " % of " + to.getFileName());
+                    lines.accept("Downloaded " + (came + read) * 10 / size * 10 + "% of " + to.getFileName());
                 }
                 came += read;
             }

@@ -10,23 +10,22 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Waits for the SSH server of a virtual machine that was just started. A forwarded port takes connections before the machine does, so only
- * the server's first letters tell that it is there.
+ * Waits for the SSH server of a virtual machine that was just started. A forwarded port accepts connections before the
+ * machine does, so only the SSH banner shows that the server is up.
  */
 public interface SshReadiness {
 
-    /** Asks again every second, for ten minutes: a first start on a machine without hardware support takes some. */
+    /** Polls every second for up to ten minutes. A first boot without hardware virtualization takes several minutes. */
     SshReadiness REAL = (host, endpoint) -> await(host, endpoint, Duration.ofMinutes(10));
 
-    /** Returns once the server greets. */
+    /** Waits until the server sends its banner. */
     void await(String host, Endpoint endpoint) throws RemoteException, InterruptedException;
 
     private static void await(String host, Endpoint endpoint, Duration limit)
             throws RemoteException, InterruptedException {
         if (!RetryPolicy.ofTimeout(limit, Duration.ofSeconds(1)).await(() -> greets(endpoint))) {
             throw new RemoteException(
-                    "The SSH server of host " + host + " did not answer at " + endpoint.address() + ":"
-                            + endpoint.port() + " within " + limit.toMinutes() + " minutes after its start",
+                    "The SSH server of host " + host + " did not respond at " + endpoint.address() + ":" + endpoint.port() + " within " + limit.toMinutes() + " minutes of starting the host",
                     true);
         }
     }

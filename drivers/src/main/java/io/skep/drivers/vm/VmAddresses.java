@@ -31,7 +31,7 @@ public final class VmAddresses {
                 return address;
             }
         }
-        throw new UserError("No address is left in the subnet " + subnet + "; write a larger one with subnet =.");
+        throw new UserError("Subnet " + subnet + " has no free address left. Set subnet to a larger range.");
     }
 
     /** Derives a locally administered MAC address from an IPv4 address and the index of the machine's interface. */

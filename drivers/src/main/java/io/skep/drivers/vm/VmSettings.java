@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What may be set for every virtual machine that starts from a cloud image, whatever runs it.
+ * The settings of a virtual machine that boots from a cloud image, common to all hypervisors.
  *
- * @param memory in MB
- * @param disk in MB
- * @param subnet among the topology's hosts
- * @param address fixed, of that subnet
- * @param publish ports of the host that are reached on this machine, {@code 8080:80} or {@code 53:53/udp}
+ * @param memory the memory in MB
+ * @param disk the disk size in MB
+ * @param subnet the subnet that the topology's hosts share
+ * @param address a fixed address in that subnet
+ * @param publish the host's ports to publish on this machine, such as {@code 8080:80} or {@code 53:53/udp}
  */
 public record VmSettings(
         CloudImage image,
@@ -28,7 +28,7 @@ public record VmSettings(
         Optional<String> address,
         List<String> publish) {
 
-    /** Who may log in to it. */
+    /** The SSH user. */
     public static final String USER = "skep";
 
     private static final String SUBNET = "192.168.94.0/24";
@@ -36,7 +36,7 @@ public record VmSettings(
     private static final long MEMORY = 1024 * MB;
     private static final long DISK = 20480 * MB;
 
-    /** The settings that every such driver has. */
+    /** Returns the schema attributes that all virtual machine drivers share. */
     public static List<Attribute> attributes() {
         return List.of(
                 Attribute.optional("image", new Type.Text(), "File or URL of a cloud image. Default: Debian 13.")
@@ -52,7 +52,7 @@ public record VmSettings(
                 Attribute.optional(
                                 "subnet",
                                 new Type.Text(),
-                                "Subnet of the topology's hosts, the same for all; " + SUBNET + " unless written.")
+                                "Subnet of the topology's hosts, the same for all. Default: " + SUBNET + ".")
                         .replacing(),
                 Attribute.optional("address", new Type.Text(), "A fixed address in the subnet.")
                         .replacing(),
@@ -63,7 +63,7 @@ public record VmSettings(
                         .replacing());
     }
 
-    /** Reads settings that have no problems. */
+    /** Parses settings that have passed validation. */
     public static VmSettings of(Entries settings) {
         Optional<String> checksum = Values.textOf(settings, "checksum");
         return new VmSettings(
@@ -79,43 +79,44 @@ public record VmSettings(
                 Values.textsOf(settings, "publish_ports"));
     }
 
-    /** What is wrong with settings that fit the schema, as whole sentences. */
+    /** Checks settings that already match the schema and returns each problem in complete sentences. */
     public static List<String> problems(Entries settings) {
         List<String> problems = new ArrayList<>();
         if (Values.textOf(settings, "checksum").isPresent()
                 && Values.textOf(settings, "image").isEmpty()) {
-            problems.add("checksum: it needs image; the usual one is checked by Debian's own list.");
+            problems.add("checksum requires image. The default image is verified against Debian's own checksum list.");
         }
         Values.textOf(settings, "subnet")
                 .filter(text -> VmAddresses.parseSubnet(text).isEmpty())
                 .ifPresent(text ->
-                        problems.add("subnet: \"" + text + "\" is not a subnet; one looks like \"" + SUBNET + "\"."));
+                        problems.add("subnet: \"" + text + "\" is not a valid subnet. Use a value such as \"" + SUBNET + "\"."));
         if (Values.longOf(settings, "memory").orElse(MEMORY) < 256 * MB) {
-            problems.add("memory: a cloud image needs \"256m\" or more.");
+            problems.add("memory: a cloud image requires at least \"256m\".");
         }
         for (String size : List.of("memory", "disk")) {
             if (Values.longOf(settings, size).orElse(MB) % MB != 0) {
-                problems.add(size + ": write whole megabytes, such as \"1500m\".");
+                problems.add(size + " must be a whole number of megabytes, such as \"1500m\".");
             }
         }
         for (String port : Values.textsOf(settings, "publish_ports")) {
             if (!port.matches("\\d{1,5}:\\d{1,5}(/(tcp|udp))?")) {
                 problems.add(
-                        "publish_ports: \"" + port + "\" is not a port; one looks like \"8080:80\" or \"53:53/udp\".");
+                        "publish_ports: \"" + port + "\" is not a valid port mapping. Use a value such as \"8080:80\" or \"53:53/udp\".");
             }
         }
         return problems;
     }
 
-    /** The interfaces of a machine that has an address among the others. */
+    /** Returns the network interface configuration of a machine with the given address in the subnet. */
     public NoCloudSeed.Lan lan(String address) {
         return new NoCloudSeed.Lan(
                 VmAddresses.mac(1, address), VmAddresses.mac(0, address), address + "/" + subnet.prefixLength());
     }
 
     /**
-     * What may be written on the machine, for who has no record of it, of the settings that it was made with. An image's URL with a
-     * password or a signature in it may be a secret and is left out; a checksum may change without the machine.
+     * Returns the settings that may be stored with the machine, so that they can be recovered without a state. Omits an
+     * image URL that may contain a password or a signature. Also omits the checksum, which can change without affecting
+     * the machine.
      */
     public static Entries kept(Entries settings) {
         boolean secret = Values.textOf(settings, "image")

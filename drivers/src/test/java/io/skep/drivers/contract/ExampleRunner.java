@@ -15,15 +15,20 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 /**
- * Tries one of skep's examples with the launcher, as a user with credentials would, for a driver's test that has an imitation of its cloud. No host
- * answers there, so the hosts are made and nothing on them. Needs the properties {@code skep.home} and {@code skep.installation}.
+ * Runs one of skep's examples through the launcher against a mock cloud, as a user with credentials would. The mock's
+ * hosts are not reachable, so only the hosts are created and nothing is installed on them. Requires the system
+ * properties {@code skep.home} and {@code skep.installation}.
  *
- * @param folder an empty one
- * @param environment credentials, and the way to the imitation
+ * @param folder an empty working directory
+ * @param environment the credentials and the URL of the mock
  */
 public record ExampleRunner(String example, Path folder, Map<String, String> environment) {
 
-    /** Plans all of it, makes its hosts, finds them as they were left, and destroys them; {@code objects} counts what the cloud holds. */
+    /**
+     * Plans the whole example, creates its hosts, checks that they have not drifted, and destroys them.
+     *
+     * @param objects counts the resources in the cloud
+     */
     public void run(UnaryOperator<String> edit, Callable<Integer> objects) throws Exception {
         Path from = Path.of(System.getProperty("skep.home"), "examples", example);
         Files.writeString(folder.resolve("main.hcl"), edit.apply(Files.readString(from.resolve("main.hcl"))));

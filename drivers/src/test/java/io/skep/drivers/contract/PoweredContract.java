@@ -10,11 +10,11 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a driver keeps to besides that turns its hosts off and on. */
+/** The additional contract tests for a driver that can power its hosts off and on. */
 public abstract class PoweredContract extends DriverContract {
 
     @Test
-    void a_host_that_is_turned_off_is_not_ready_until_it_is_turned_on_or_created() throws Exception {
+    void a_powered_off_host_is_not_ready_until_it_is_powered_on_or_created() throws Exception {
         Site site = sites().site(settings());
         HostTag tag = sites().tag("alpha");
         Found made = driver().create(site, tag);
@@ -40,7 +40,7 @@ public abstract class PoweredContract extends DriverContract {
     }
 
     @Test
-    void a_host_that_is_off_is_destroyed_as_any_other() throws Exception {
+    void destroys_a_powered_off_host() throws Exception {
         for (PowerControl.Power off : waysOff()) {
             driver().create(sites().site(settings()), sites().tag("alpha"));
             power(off);

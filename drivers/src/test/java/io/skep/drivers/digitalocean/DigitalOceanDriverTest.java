@@ -33,7 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The driver keeps the contract, and more, on an account in this process that is as strict as the published specification. */
+/**
+ * Runs the driver contract and additional tests against an in-process mock that enforces DigitalOcean's published
+ * specification.
+ */
 class DigitalOceanDriverTest extends PoweredContract {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -99,7 +102,7 @@ class DigitalOceanDriverTest extends PoweredContract {
         return driver().create(sites().site(all), sites().tag("alpha"));
     }
 
-    /** What may come in, through all firewalls together. */
+    /** Returns the inbound rules of all firewalls. */
     private List<String> opened() {
         return cloud.all("firewalls").stream()
                 .map(firewall -> JSON.<JsonNode>valueToTree(firewall).path("inbound_rules"))
@@ -120,7 +123,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_is_behind_its_firewalls_from_the_first_moment_and_is_known_before_the_first_contact() throws Exception {
+    void creates_firewalls_before_the_droplet_and_knows_the_host_key_in_advance() throws Exception {
         Found host = create(Map.of("open_ports", Values.texts(List.of("53/udp"))));
 
         assertThat(cloud.lines.stream().filter(line -> line.startsWith("POST")))
@@ -148,7 +151,7 @@ class DigitalOceanDriverTest extends PoweredContract {
 
     @ParameterizedTest
     @ValueSource(strings = {"POST tags", "POST firewalls", "POST droplets"})
-    void an_answer_lost_at_any_act_leaves_no_duplicate(String act) throws Exception {
+    void a_lost_response_at_any_point_causes_no_duplicate(String act) throws Exception {
         create(Map.of());
         int objects = objects();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -161,7 +164,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void changed_openings_change_the_firewall_and_not_the_host() throws Exception {
+    void changing_allowed_ranges_updates_the_firewall_and_keeps_the_host() throws Exception {
         Found host = create(Map.of());
         assertThat(create(Map.of("ssh_from", Values.texts(List.of("192.0.2.0/24")))))
                 .isEqualTo(host);
@@ -169,7 +172,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_stopped_droplet_is_found_but_not_ready_and_is_started_by_create() throws Exception {
+    void a_stopped_droplet_is_not_ready_until_create_starts_it() throws Exception {
         Found host = create(Map.of());
         cloud.object("droplets/" + host.id()).put("status", "off");
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -179,7 +182,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_droplet_that_somebody_renamed_is_still_the_host() throws Exception {
+    void finds_a_renamed_droplet() throws Exception {
         Found host = create(Map.of());
         cloud.object("droplets/" + host.id()).put("name", "pet");
 
@@ -187,7 +190,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_firewall_of_the_users_own_on_a_hosts_tag_is_left_alone() throws Exception {
+    void keeps_a_user_firewall_on_a_host_tag() throws Exception {
         create(Map.of());
         Map<String, Object> theirs =
                 Map.of("id", "0", "name", "data-path", "tags", List.of(DropletTags.of(sites().tag("alpha"))));
@@ -202,7 +205,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_full_account_is_told_in_parts() throws Exception {
+    void reports_the_droplet_limit_as_a_capacity_shortage() throws Exception {
         cloud.limit = 0;
         assertThatThrownBy(() -> create(Map.of()))
                 .hasMessage("No s-1vcpu-2gb is to be had in this account (droplet limit)")
@@ -215,18 +218,18 @@ class DigitalOceanDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_wrong_token_is_told_without_the_token() {
+    void reports_an_invalid_token_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("DIGITALOCEAN_TOKEN", "wrong-word");
         Driver driver = new DigitalOceanDriver(environment, web, Duration.ZERO);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("does not accept DIGITALOCEAN_TOKEN")
+                .hasMessageContaining("rejected DIGITALOCEAN_TOKEN")
                 .hasMessageNotContaining("wrong-word");
     }
 
     @Test
-    void a_tag_says_any_address_in_the_few_characters_it_may_have() {
+    void encodes_any_address_as_a_valid_tag() {
         HostTag tag = new HostTag(sites().tag("x").owner(), Address.parse("host.worker[\"Böse Nr. 1\"]"), "Böse_1");
         assertThat(DropletTags.of(tag)).matches("[a-z0-9_:-]+");
         assertThat(DropletTags.read(List.of("web", DropletTags.of(tag)))).contains(tag);
@@ -235,7 +238,7 @@ class DigitalOceanDriverTest extends PoweredContract {
     @Tag("slow")
     @Tag("clouds")
     @Test
-    void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("digitalocean", folder, cloud.environment()).run(text -> text, this::objects);
     }
 }

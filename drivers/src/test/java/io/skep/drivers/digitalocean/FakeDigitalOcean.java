@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** DigitalOcean in this process, reached over HTTP, as its published OpenAPI specification describes it. It refuses what that does not know. */
+/**
+ * An in-process HTTP mock of DigitalOcean that follows the published OpenAPI specification and rejects anything outside
+ * it.
+ */
 final class FakeDigitalOcean implements AutoCloseable {
 
     static final String TOKEN = "dop_v1_secret";
@@ -41,7 +44,7 @@ final class FakeDigitalOcean implements AutoCloseable {
                             "user_data",
                             "vpc_uuid"));
 
-    @SuppressWarnings("serial") // never serialised
+    @SuppressWarnings("serial") // never serialized
     private static final class Refusal extends RuntimeException {
         final int status;
         final String id;
@@ -54,12 +57,12 @@ final class FakeDigitalOcean implements AutoCloseable {
     }
 
     private final HttpServer server;
-    /** Every object by its path, {@code droplets/7}. */
+    /** All resources by path, such as {@code droplets/7}. */
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
     final List<String> lines = new ArrayList<>();
     final List<JsonNode> created = new ArrayList<>();
-    /** The line whose next answer gets lost, after the request was carried out. */
+    /** The request line whose next response is dropped after the request has been processed. */
     volatile String losing = "";
 
     int limit = 10;
@@ -140,7 +143,7 @@ final class FakeDigitalOcean implements AutoCloseable {
         return query;
     }
 
-    /** Two to a page, whatever is asked for. */
+    /** Returns one page of a list. Pages hold two items, whatever size was requested. */
     private Object page(String many, Map<String, String> query) {
         if (query.containsKey("name") && query.containsKey("tag_name")) {
             throw new Refusal(422, "unprocessable_entity", "name cannot be combined with tag_name");
@@ -168,7 +171,7 @@ final class FakeDigitalOcean implements AutoCloseable {
         return object;
     }
 
-    /** A Droplet becomes active only after it was looked at. */
+    /** Returns a resource. A new Droplet becomes active only after it has been read once. */
     private Map<String, Object> looked(String path) {
         Map<String, Object> object = object(path);
         Map<String, Object> shown = new TreeMap<>(object);
@@ -239,7 +242,7 @@ final class FakeDigitalOcean implements AutoCloseable {
         return Map.of();
     }
 
-    /** Firewalls know only tags that are there, also as sources. */
+    /** Rejects a firewall that refers to an unknown tag, as a target or as a source. */
     private void needTags(JsonNode firewall) {
         Stream<JsonNode> sources = firewall.path("inbound_rules")
                 .valueStream()

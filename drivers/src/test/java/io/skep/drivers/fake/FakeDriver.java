@@ -17,18 +17,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes machines in memory, in two acts each; keeps the contract of drivers. Its addresses lead nowhere. */
+/**
+ * An in-memory driver that satisfies the driver contract. It creates each machine in two steps. Its addresses are not
+ * reachable.
+ */
 public final class FakeDriver implements Driver, PowerControl {
 
     private final FakeMachines machines;
     private final Consumer<String> afterAct;
 
-    /** A driver on machines that may outlive it. */
+    /** Creates a driver for machines that may outlive it. */
     public FakeDriver(FakeMachines machines) {
         this(machines, act -> {});
     }
 
-    /** The same; {@code afterAct} is called after every act that changed something, and may throw to stand for a kill. */
+    /**
+     * Creates a driver with a mutation hook.
+     *
+     * @param afterAct called after every change; may throw to simulate a killed process
+     */
     public FakeDriver(FakeMachines machines, Consumer<String> afterAct) {
         this.machines = machines;
         this.afterAct = afterAct;
@@ -94,8 +101,7 @@ public final class FakeDriver implements Driver, PowerControl {
     private Optional<Machine> machine(HostTag tag) {
         Optional<Machine> machine = Optional.ofNullable(machines.all().get(FakeMachines.nameFor(tag)));
         if (machine.isPresent() && !machine.get().tag().equals(tag)) {
-            throw new ForeignHost("There is a machine " + FakeMachines.nameFor(tag) + " already; it belongs to "
-                    + machine.get().tag());
+            throw new ForeignHost("A machine named " + FakeMachines.nameFor(tag) + " already exists, and it belongs to " + machine.get().tag());
         }
         return machine;
     }

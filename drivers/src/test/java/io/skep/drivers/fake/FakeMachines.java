@@ -5,42 +5,40 @@ import io.skep.plans.text.value.Value.Entries;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The machines of a {@link FakeDriver}, which outlive it as a cloud outlives a process. Safe for several threads. */
+/** Holds the machines of a {@link FakeDriver}. They outlive the driver, as a cloud outlives a process. Thread-safe. */
 public final class FakeMachines {
 
-    /** A machine; one that is not running yet is half made. */
+    /** A fake machine. One that has not been started is only partly created. */
     public record Machine(HostTag tag, int number, boolean running, Entries settings) {}
 
     private final SortedMap<String, Machine> byName = new TreeMap<>();
     private int numbers;
 
-    /** The machines by {@code <topology>-<host>}. */
+    /** Returns the machines, keyed by {@code <topology>-<host>}. */
     public synchronized SortedMap<String, Machine> all() {
         return new TreeMap<>(byName);
     }
 
-    /** Makes a machine that does not run, whoever it is for. */
+    /** Adds a stopped machine, without checking for an existing owner. */
     public synchronized Machine add(HostTag tag, Entries settings) {
         Machine machine = new Machine(tag, ++numbers, false, settings);
         byName.put(nameFor(tag), machine);
         return machine;
     }
 
-    /** Starts a machine. */
     public synchronized void start(HostTag tag) {
         byName.computeIfPresent(
                 nameFor(tag),
                 (name, machine) -> new Machine(machine.tag(), machine.number(), true, machine.settings()));
     }
 
-    /** Stops a machine, as someone might by hand. */
+    /** Stops a machine, as an operator might outside skep. */
     public synchronized void stop(HostTag tag) {
         byName.computeIfPresent(
                 nameFor(tag),
                 (name, machine) -> new Machine(machine.tag(), machine.number(), false, machine.settings()));
     }
 
-    /** Removes a machine. */
     public synchronized void remove(HostTag tag) {
         byName.remove(nameFor(tag));
     }

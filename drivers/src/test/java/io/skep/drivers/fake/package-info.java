@@ -1,4 +1,4 @@
-/** A driver with memory instead of machines, for simulated fleets and for tests of other rooms. */
+/** An in-memory driver for simulated fleets and for the tests of other modules. */
 @NullMarked
 package io.skep.drivers.fake;
 

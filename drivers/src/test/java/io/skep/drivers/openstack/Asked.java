@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A request as a service reads it.
+ * A request to a mock OpenStack service.
  *
- * @param path without the service's own beginning, {@code /servers/s1}
+ * @param path the path without the service's prefix, such as {@code /servers/s1}
  */
 record Asked(String method, String path, Map<String, String> query, JsonNode body) {
 
@@ -44,7 +44,7 @@ record Asked(String method, String path, Map<String, String> query, JsonNode bod
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /** {@code GET /servers/*}, with a star for each id. */
+    /** Returns the method and the path with each ID replaced by an asterisk. */
     String line() {
         List<String> words = Arrays.asList(path.substring(1).split("/", -1));
         return method + " /" + words.getFirst()
@@ -56,7 +56,7 @@ record Asked(String method, String path, Map<String, String> query, JsonNode bod
         return path.split("/", 4)[2];
     }
 
-    /** The names in an object that a schema does not know. */
+    /** Returns the fields of an object that are not among the allowed ones. */
     static List<String> unknown(JsonNode object, Set<String> known) {
         return object.properties().stream()
                 .map(Map.Entry::getKey)

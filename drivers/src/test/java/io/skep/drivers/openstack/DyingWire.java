@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Sends requests and dies after a number of those that changed something. */
+/** Forwards requests and simulates a killed process after a given number of successful mutations. */
 final class DyingWire implements HttpTransport {
 
     private final HttpTransport real = JdkHttpTransport.forCloud(Optional.empty());

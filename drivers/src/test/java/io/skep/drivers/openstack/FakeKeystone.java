@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.JsonNode;
 
-/** Keystone's {@code POST /v3/auth/tokens}, after "Authentication and token management" of the Identity API v3 reference. */
+/**
+ * Mocks Keystone's {@code POST /v3/auth/tokens}, following "Authentication and token management" in the Identity API v3
+ * reference.
+ */
 final class FakeKeystone {
 
     static final Map<String, String> ENVIRONMENT = Map.of(
@@ -32,7 +35,7 @@ final class FakeKeystone {
         refuseUnknown(identity, Set.of("methods", "password", "application_credential"));
         boolean known = switch (identity.path("methods").path(0).asString("")) {
             case "password" -> password(identity.path("password")) && scope(auth.path("scope"));
-            // Such a credential is scoped already; asking for a scope is refused.
+            // An application credential is already scoped, so Keystone rejects a request with a scope.
             case "application_credential" ->
                 identity.path("application_credential").path("id").asString("").equals("app1")
                         && identity.path("application_credential")

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** What of Neutron's API v2.0 hosts need, after the Networking API reference. */
+/** Mocks the parts of the Neutron v2.0 API that hosts need, following the Networking API reference. */
 final class FakeNeutron {
 
     private static final Map<String, Set<String>> KNOWN = Map.of(
@@ -26,10 +26,10 @@ final class FakeNeutron {
                             "remote_group_id",
                             "remote_ip_prefix"));
 
-    /** Every object by its id; what kind it is says {@code kind}. */
+    /** All resources by ID. The {@code kind} entry holds a resource's type. */
     final Map<String, Map<String, Object>> objects = new TreeMap<>();
 
-    /** The kind of which the project may have no more. */
+    /** The resource type whose quota is exhausted. */
     String full = "";
 
     private int numbers;
@@ -59,7 +59,7 @@ final class FakeNeutron {
             case "PUT one" ->
                 Reply.of(200, kind, change(kind, asked.id(), asked.body().path(kind)));
             case "DELETE one" -> delete(kind, asked.id());
-            default -> throw new AssertionError("Neutron is not asked such things: " + asked);
+            default -> throw new AssertionError("unexpected Neutron request: " + asked);
         };
     }
 
@@ -151,7 +151,7 @@ final class FakeNeutron {
         return Reply.nothing(204);
     }
 
-    /** Gives a port to a server, as Nova does; its address. */
+    /** Attaches a port to a server, as Nova does, and returns the port's address. */
     String plug(String id, String server) {
         Map<String, Object> port = need("port", id);
         if (!Objects.toString(port.get("device_id"), "").isEmpty()) {

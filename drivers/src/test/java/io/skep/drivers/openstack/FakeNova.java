@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** What of Nova's API 2.1 hosts need, after the Compute API reference: servers, flavors, images. */
+/**
+ * Mocks the parts of the Nova 2.1 API that hosts need (servers, flavors and images), following the Compute API
+ * reference.
+ */
 final class FakeNova {
 
     private static final Set<String> SERVER = Set.of(
@@ -63,7 +66,7 @@ final class FakeNova {
                                 image("i1", "debian-13-a", "2026-01-01T00:00:00Z"),
                                 image("i2", "debian-13-b", "2026-06-01T00:00:00Z"),
                                 image("i3", "windows", "2026-07-01T00:00:00Z")));
-            default -> throw new AssertionError("Nova is not asked such things: " + asked);
+            default -> throw new AssertionError("unexpected Nova request: " + asked);
         };
     }
 
@@ -75,7 +78,7 @@ final class FakeNova {
         return server;
     }
 
-    /** Names are regular expressions, and lists come in pages. */
+    /** Lists servers in pages. The name filter is a regular expression. */
     private Reply list(Map<String, String> query) {
         Pattern name = Pattern.compile(query.getOrDefault("name", ""));
         List<Map<String, Object>> fitting = servers.values().stream()
@@ -97,7 +100,7 @@ final class FakeNova {
                         List.of(Map.of("rel", "next", "href", next))));
     }
 
-    /** A server is built, and deleted, only after it was looked at once. */
+    /** Returns a server. A build or a deletion completes only on every second read. */
     private Map<String, Object> look(String id) {
         Map<String, Object> server = server(id);
         if (looks.merge(id, 1, Integer::sum) % 2 == 0) {
@@ -161,7 +164,7 @@ final class FakeNova {
         return texts;
     }
 
-    @SuppressWarnings("unchecked") // it was put there by create
+    @SuppressWarnings("unchecked") // create() stores a map here
     private Reply mark(String id, JsonNode metadata) {
         Map<String, Object> all =
                 (Map<String, Object>) Objects.requireNonNull(server(id).get("metadata"));

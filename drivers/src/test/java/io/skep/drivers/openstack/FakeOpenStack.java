@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
-/** An OpenStack cloud in this process, reached over HTTP. It refuses what the published API references do not know. */
+/** An in-process HTTP mock of an OpenStack cloud. It rejects anything outside the published API references. */
 final class FakeOpenStack implements AutoCloseable {
 
     private final HttpServer server;
     final FakeKeystone keystone;
     final FakeNeutron neutron = new FakeNeutron();
     final FakeNova nova = new FakeNova(neutron);
-    /** Every request but logins, {@code POST /servers}. */
+    /** The request lines, such as {@code POST /servers}, of all requests except authentication. */
     final List<String> lines = new CopyOnWriteArrayList<>();
-    /** The line whose next answer gets lost, after the request was carried out. */
+    /** The request line whose next response is dropped after the request has been processed. */
     volatile String losing = "";
 
     FakeOpenStack() throws IOException {
@@ -45,7 +45,7 @@ final class FakeOpenStack implements AutoCloseable {
         return environment;
     }
 
-    /** All that a topology made here. */
+    /** Counts the resources that topologies have created. */
     int objects() {
         return nova.servers.size()
                 + neutron.all("port").size()
@@ -83,7 +83,7 @@ final class FakeOpenStack implements AutoCloseable {
             } catch (Reply.Refusal refusal) {
                 reply = refusal.reply;
             }
-            // A reply holds the very maps that the next request changes.
+            // Serialize under the lock: the reply refers to maps that the next request may modify.
             content = content(reply);
         }
         if (asked.line().equals(losing)) {

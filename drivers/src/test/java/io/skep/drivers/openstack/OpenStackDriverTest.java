@@ -41,7 +41,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** The driver keeps the contract, and more, on a cloud in this process that is as strict as the published references. */
+/**
+ * Runs the driver contract and additional tests against an in-process mock that enforces the published OpenStack API
+ * references.
+ */
 class OpenStackDriverTest extends PoweredContract {
 
     private static final RetryPolicy NONE = RetryPolicy.ofAttempts(10, Duration.ZERO);
@@ -122,7 +125,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_host_is_made_in_this_order_and_is_known_before_the_first_contact() throws Exception {
+    void creates_resources_in_order_and_knows_the_host_key_in_advance() throws Exception {
         Found host = create("alpha", Map.of());
 
         assertThat(changes().subList(0, 4))
@@ -142,7 +145,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void members_reach_each_other_and_only_those_written_may_log_in() throws Exception {
+    void allows_swarm_traffic_among_hosts_and_ssh_only_from_configured_ranges() throws Exception {
         create("alpha", Map.of());
         create(
                 "beta",
@@ -164,7 +167,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_changed_range_of_addresses_closes_the_old_one_without_another_host() throws Exception {
+    void changing_ssh_from_revokes_the_old_range_and_keeps_the_host() throws Exception {
         Found host = create("alpha", Map.of());
         assertThat(create("alpha", Map.of("ssh_from", Values.texts(List.of("192.0.2.0/24"))))
                         .id())
@@ -181,7 +184,7 @@ class OpenStackDriverTest extends PoweredContract {
                 "POST /servers",
                 "POST /security-group-rules"
             })
-    void an_answer_lost_at_any_act_leaves_no_duplicate(String act) throws Exception {
+    void a_lost_response_at_any_point_causes_no_duplicate(String act) throws Exception {
         create("alpha", Map.of());
         int objects = objects();
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
@@ -199,7 +202,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_token_that_has_expired_is_renewed_once() throws Exception {
+    void renews_an_expired_token_once() throws Exception {
         Driver driver = driver();
         driver.create(sites().site(settings()), sites().tag("alpha"));
         cloud.keystone.tokens.clear();
@@ -208,7 +211,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void an_application_credential_logs_in_too() throws Exception {
+    void authenticates_with_an_application_credential() throws Exception {
         Map<String, String> environment = Map.of(
                 "OS_AUTH_URL", cloud.url(),
                 "OS_APPLICATION_CREDENTIAL_ID", "app1",
@@ -220,7 +223,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_cloud_of_clouds_yaml_is_asked_with_the_password_of_secure_yaml(@TempDir Path home) throws Exception {
+    void reads_the_cloud_from_clouds_yaml_and_the_password_from_secure_yaml(@TempDir Path home) throws Exception {
         Path config = Files.createDirectories(home.resolve(".config/openstack"));
         Files.writeString(
                 config.resolve("clouds.yaml"), """
@@ -246,24 +249,24 @@ class OpenStackDriverTest extends PoweredContract {
                 .isTrue();
 
         environment.put("OS_CLOUD", "other");
-        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessageContaining("no clouds.yaml has it");
+        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessageContaining("no clouds.yaml defines that cloud");
         Files.writeString(secure, "password: s3cret-word: x");
-        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessage(secure + ":1:22: this is not YAML.");
+        assertThatThrownBy(() -> driver.ours(sites().site(settings()))).hasMessage(secure + ":1:22: invalid YAML.");
     }
 
     @Test
-    void a_wrong_password_is_told_without_the_password() {
+    void reports_a_wrong_password_without_printing_it() {
         Map<String, String> environment = new TreeMap<>(cloud.environment());
         environment.put("OS_PASSWORD", "wrong-word");
         Driver driver = new OpenStackDriver(environment, JdkHttpTransport.forCloud(Optional.empty()), NONE);
         assertThatThrownBy(() -> driver.find(sites().site(settings()), sites().tag("alpha")))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("does not accept the credentials")
+                .hasMessageContaining("rejected the credentials")
                 .hasMessageNotContaining("wrong-word");
     }
 
     @Test
-    void a_full_quota_is_told_and_what_was_made_is_destroyed_again() throws Exception {
+    void reports_an_exhausted_quota_and_destroys_the_leftovers() throws Exception {
         cloud.nova.quota = 0;
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .hasMessage("No tiny is to be had in north (Quota exceeded)")
@@ -272,13 +275,13 @@ class OpenStackDriverTest extends PoweredContract {
                     assertThat(full.shortage().advice()).contains("larger quota");
                 });
         assertThat(driver().remains(sites().site(settings()), sites().tag("alpha")))
-                .contains("its floating address");
+                .contains("its floating IP");
         driver().destroy(sites().site(settings()), sites().tag("alpha"));
         assertThat(objects()).isZero();
     }
 
     @Test
-    void a_server_that_could_not_be_built_is_told_and_made_anew() throws Exception {
+    void reports_a_failed_build_and_recreates_the_server() throws Exception {
         cloud.nova.fault = "Block Device Mapping is Invalid.";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isNotInstanceOf(CapacityException.class)
@@ -289,7 +292,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_cloud_without_room_is_told_in_parts_and_asked_again_by_the_next_create() throws Exception {
+    void reports_a_capacity_shortage_and_retries_on_the_next_create() throws Exception {
         cloud.nova.fault = "No valid host was found. There are not enough hosts available.";
         assertThatThrownBy(() -> create("alpha", Map.of("zone", Values.text("north-2"))))
                 .hasMessage("No tiny is to be had in north-2 (No valid host was found)")
@@ -303,7 +306,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_full_quota_of_addresses_is_told_in_neutrons_word() {
+    void reports_an_exhausted_floating_ip_quota_with_the_neutron_code() {
         cloud.neutron.full = "floatingip";
         assertThatThrownBy(() -> create("alpha", Map.of()))
                 .isInstanceOf(CapacityException.class)
@@ -311,7 +314,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_stopped_server_is_found_but_not_ready_and_is_started_by_create() throws Exception {
+    void a_stopped_server_is_not_ready_until_create_starts_it() throws Exception {
         Found host = create("alpha", Map.of());
         cloud.nova.server(host.id()).put("status", "SHUTOFF");
         assertThat(driver().find(sites().site(settings()), sites().tag("alpha")))
@@ -321,7 +324,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_server_that_somebody_renamed_is_still_the_host() throws Exception {
+    void finds_a_renamed_server() throws Exception {
         Found host = create("alpha", Map.of());
         cloud.nova.server(host.id()).put("name", "pet");
 
@@ -332,7 +335,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void hosts_made_and_destroyed_at_once_share_one_group_and_leave_nothing() throws Exception {
+    void concurrent_hosts_share_one_group_and_leave_nothing_behind() throws Exception {
         Driver one = driver();
         List<Future<?>> running = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -363,7 +366,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_lost_record_is_made_good_with_the_settings_as_they_were_written() throws Exception {
+    void recovers_the_configured_settings_without_a_state() throws Exception {
         create("alpha", Map.of("cpus", Values.number(2), "config_drive", Values.bool(true)));
         assertThat(driver().ours(sites().site(Map.of()))).singleElement().satisfies(tagged -> {
             assertThat(tagged.tag()).isEqualTo(sites().tag("alpha"));
@@ -375,7 +378,7 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void a_lost_login_key_is_told_with_what_to_type() throws Exception {
+    void a_missing_ssh_key_error_includes_the_replace_command() throws Exception {
         create("alpha", Map.of());
         new LoginKey(sites().site(Map.of()), "openstack-127.0.0.1-north").remove();
         assertThatThrownBy(() -> create("alpha", Map.of()))
@@ -384,14 +387,14 @@ class OpenStackDriverTest extends PoweredContract {
     }
 
     @Test
-    void what_the_cloud_does_not_have_is_told_with_what_it_has() {
+    void an_unknown_image_error_lists_the_available_images() {
         assertThatThrownBy(() -> create("alpha", Map.of("image", Values.text("gentoo"))))
                 .isInstanceOf(UserError.class)
-                .hasMessage("The OpenStack cloud has no image \"gentoo\"; it has debian-13-a, debian-13-b, windows.");
+                .hasMessage("The OpenStack cloud has no image \"gentoo\". Available: debian-13-a, debian-13-b, windows.");
     }
 
     @Test
-    void settings_that_would_lock_everybody_out_are_refused() {
+    void rejects_settings_without_ssh_access_or_with_an_invalid_port() {
         assertThat(driver().problems(Entries.of(Map.of("image", Values.text("debian")))))
                 .singleElement()
                 .asString()
@@ -403,7 +406,7 @@ class OpenStackDriverTest extends PoweredContract {
     @Tag("slow")
     @Tag("clouds")
     @Test
-    void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         new ExampleRunner("openstack", folder, cloud.environment())
                 .run(text -> text.replace("\"public\"", "\"world\""), this::objects);
     }

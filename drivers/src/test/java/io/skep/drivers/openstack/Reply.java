@@ -2,7 +2,7 @@ package io.skep.drivers.openstack;
 
 import java.util.Map;
 
-/** What a service answers; a body of no entries is none at all. */
+/** A response from a mock OpenStack service. An empty map means that the response has no body. */
 record Reply(int status, Map<String, ?> body) {
 
     static Reply of(int status, String name, Object value) {
@@ -13,8 +13,8 @@ record Reply(int status, Map<String, ?> body) {
         return new Reply(status, Map.of());
     }
 
-    /** A refusal, thrown from wherever it is found out. */
-    @SuppressWarnings("serial") // never serialised
+    /** An error response, thrown from wherever the mock detects the error. */
+    @SuppressWarnings("serial") // never serialized
     static final class Refusal extends RuntimeException {
         final transient Reply reply;
 
@@ -24,17 +24,17 @@ record Reply(int status, Map<String, ?> body) {
         }
     }
 
-    /** As Nova words it: one object, named by the kind of fault. */
+    /** Returns an error in Nova's format: one object, named after the kind of fault. */
     static Refusal nova(int status, String fault, String message) {
         return new Refusal(of(status, fault, Map.of("code", status, "message", message)));
     }
 
-    /** As Neutron words it. */
+    /** Returns an error in Neutron's format. */
     static Refusal neutron(int status, String type, String message) {
         return new Refusal(of(status, "NeutronError", Map.of("type", type, "message", message, "detail", "")));
     }
 
-    /** As Keystone words it. */
+    /** Returns an error in Keystone's format. */
     static Refusal keystone(int status, String title, String message) {
         return new Refusal(of(status, "error", Map.of("code", status, "title", title, "message", message)));
     }

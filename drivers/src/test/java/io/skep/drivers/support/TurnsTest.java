@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class TurnsTest {
-    /** Makes two hosts at a time, and none before it is let. */
+    /**
+     * A driver with a limit of two concurrent creates. Each create blocks until the test releases it, and then fails.
+     */
     private record Narrow(Semaphore begun, Semaphore let) implements Driver {
         @Override
         public String name() {
@@ -56,7 +58,7 @@ class TurnsTest {
 
     @Test
     @Timeout(120)
-    void a_third_host_waits_until_one_of_two_is_over_even_by_failing(@TempDir Path folder) throws Exception {
+    void a_third_create_waits_until_one_of_two_finishes_or_fails(@TempDir Path folder) throws Exception {
         Narrow driver = new Narrow(new Semaphore(0), new Semaphore(0));
         HostTag tag = new Sites(folder, "shop", "lineage-1").tag("alpha");
         BlockingQueue<String> said = new LinkedBlockingQueue<>();
@@ -66,7 +68,7 @@ class TurnsTest {
         }
 
         driver.begun().acquire(2);
-        assertThat(said.take()).isEqualTo("waiting: narrow makes 2 hosts at a time");
+        assertThat(said.take()).isEqualTo("Waiting: the narrow driver creates at most 2 hosts at a time");
         assertThat(driver.begun().availablePermits()).isZero();
         driver.let().release(3);
         driver.begun().acquire();

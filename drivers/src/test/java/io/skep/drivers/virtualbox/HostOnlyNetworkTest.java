@@ -8,10 +8,10 @@ import io.skep.plans.hcl.net.Cidr;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where the host-only network comes to lie. */
+/** Tests the choice of a subnet for the host-only network. */
 class HostOnlyNetworkTest {
     @Test
-    void networks_that_this_machine_is_in_are_passed_over() {
+    void skips_subnets_that_this_machine_already_uses() {
         assertThat(HostOnlyNetwork.free(List.of(Cidr.parse("10.0.0.7/8").orElseThrow())))
                 .isEqualTo("192.168.57.1");
         assertThat(HostOnlyNetwork.free(List.of(
@@ -21,7 +21,7 @@ class HostOnlyNetworkTest {
     }
 
     @Test
-    void where_all_are_taken_it_is_told_what_to_write() {
+    void suggests_adapter_and_subnet_if_all_subnets_are_in_use() {
         assertThatThrownBy(
                         () -> HostOnlyNetwork.free(List.of(Cidr.parse("192.168.1.5/16").orElseThrow())))
                 .isInstanceOf(UserError.class)

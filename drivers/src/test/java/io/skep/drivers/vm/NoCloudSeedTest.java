@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The disk that cloud-init reads, read as ISO 9660 tells; and the addresses that stand in it. */
+/** Tests the cloud-init seed disk by parsing it as ISO 9660, and the addresses that it contains. */
 class NoCloudSeedTest {
 
     private static final NoCloudSeed SEED = new NoCloudSeed(
@@ -21,7 +21,7 @@ class NoCloudSeedTest {
             "#cloud-config\n" + "# long\n".repeat(1000),
             new NoCloudSeed.Lan("06:53:c0:a8:5e:0b", "02:53:c0:a8:5e:0b", "192.168.94.11/24"));
 
-    /** The files of an image's root folder. */
+    /** Returns the files in the root directory of an ISO image. */
     static Map<String, String> files(byte[] image) {
         ByteBuffer bytes = ByteBuffer.wrap(image).order(ByteOrder.LITTLE_ENDIAN);
         int root = bytes.getInt(16 * 2048 + 156 + 2) * 2048;
@@ -37,7 +37,7 @@ class NoCloudSeedTest {
     }
 
     @Test
-    void it_is_a_volume_of_the_label_that_cloud_init_looks_for_with_three_files() {
+    void builds_a_cidata_volume_with_three_files() {
         byte[] image = SEED.image();
 
         assertThat(new String(image, 16 * 2048 + 1, 5, StandardCharsets.US_ASCII))
@@ -53,7 +53,7 @@ class NoCloudSeedTest {
     }
 
     @Test
-    void a_subnet_gives_the_lowest_address_that_nobody_has() {
+    void assigns_the_lowest_free_address_in_a_subnet() {
         Cidr subnet = VmAddresses.parseSubnet("192.168.94.0/24").orElseThrow();
         assertThat(VmAddresses.firstFree(subnet, List.of())).isEqualTo("192.168.94.11");
         assertThat(VmAddresses.firstFree(subnet, List.of("192.168.94.11", "192.168.94.12")))

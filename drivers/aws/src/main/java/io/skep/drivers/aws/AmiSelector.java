@@ -10,10 +10,13 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Image;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 
-/** Chooses the image of a new host: the one that is named, or the newest of a pattern that runs on its instance type. */
+/**
+ * Selects the AMI for a new host: the configured AMI ID, or the newest image that matches the name pattern and the
+ * architecture of the instance type.
+ */
 record AmiSelector(Ec2Region cloud) {
 
-    /** The account of the Debian project, from wiki.debian.org/Cloud/AmazonEC2Image. */
+    /** The AWS account ID of the Debian project. Source: wiki.debian.org/Cloud/AmazonEC2Image. */
     static final String DEBIAN = "136693071363";
 
     Image choose(AwsSettings settings) throws RemoteException, InterruptedException {
@@ -23,8 +26,7 @@ record AmiSelector(Ec2Region cloud) {
                             "DescribeImages",
                             ec2 -> ec2.describeImages(request -> request.imageIds(written))
                                     .images()))
-                    .orElseThrow(() -> new UserError("There is no image " + written + " in " + cloud.region()
-                            + "; each region has ids of its own."));
+                    .orElseThrow(() -> new UserError("Image " + written + " does not exist in " + cloud.region() + ". AMI IDs are specific to a region."));
         }
         String architecture = architecture(settings.instanceType());
         String pattern = written.isEmpty() ? debian(architecture) : written;
@@ -42,8 +44,7 @@ record AmiSelector(Ec2Region cloud) {
                         .toList());
         return first(fitting)
                 .orElseThrow(
-                        () -> new UserError("No image in " + cloud.region() + " is named " + pattern + ", belongs to "
-                                + owner + " and runs on " + architecture + "; write another image or image_owner."));
+                        () -> new UserError("No image in " + cloud.region() + " matches the name " + pattern + ", the owner " + owner + " and the architecture " + architecture + ". Change image or image_owner."));
     }
 
     private static Optional<Image> first(List<Image> images) {
@@ -54,7 +55,9 @@ record AmiSelector(Ec2Region cloud) {
         return "debian-13-" + (architecture.equals("arm64") ? "arm64" : "amd64") + "-*";
     }
 
-    /** {@code x86_64} or {@code arm64}; some types run 32 bits too. */
+    /**
+     * Returns {@code x86_64} or {@code arm64}. Ignores the 32-bit architecture that some instance types also support.
+     */
     private String architecture(String type) throws RemoteException, InterruptedException {
         List<InstanceTypeInfo> types = cloud.ask(
                 "DescribeInstanceTypes",
@@ -66,7 +69,7 @@ record AmiSelector(Ec2Region cloud) {
                 .map(ArchitectureType::toString)
                 .findFirst()
                 .orElseThrow(
-                        () -> new UserError("The instance type " + type + " runs neither x86_64 nor arm64 systems."));
+                        () -> new UserError("Instance type " + type + " supports neither x86_64 nor arm64."));
     }
 
     private static Filter filter(String name, String value) {

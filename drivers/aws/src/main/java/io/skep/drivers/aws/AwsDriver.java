@@ -18,17 +18,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hosts are instances of Amazon EC2. Amazon's SDK is loaded when a host is first looked for, made or destroyed: reading and checking a
- * topology does without it.
+ * Provisions hosts as Amazon EC2 instances. The AWS SDK is not loaded until a host is first looked up, created or
+ * destroyed, so parsing and validating a topology do not need it.
  */
 public final class AwsDriver implements Driver, PowerControl {
 
     private final Supplier<Ec2Hosts> making;
     private @Nullable Ec2Hosts made;
 
-    /** The driver with the credentials that Amazon's own tools would take. */
+    /** Creates a driver that finds credentials the same way as the AWS CLI. */
     public AwsDriver() {
-        // A method reference would load the class, and with it the SDK, right here.
+        // Not a method reference, which would load Ec2Hosts and the SDK immediately.
         this(() -> Ec2Hosts.usual());
     }
 
@@ -81,7 +81,7 @@ public final class AwsDriver implements Driver, PowerControl {
         return hosts().create(site, tag);
     }
 
-    /** Amazon ends spot instances that were asked for once, and never stops them. */
+    /** Returns the supported power states. AWS can terminate a one-time spot instance but cannot stop it. */
     @Override
     public Set<Power> powers(Entries settings) {
         return Values.boolOf(settings, "spot").orElse(false) ? Set.of(Power.ON) : Set.of(Power.OFF, Power.ON);

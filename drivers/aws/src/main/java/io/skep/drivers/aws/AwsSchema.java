@@ -11,9 +11,9 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What may be written in {@code driver "aws" {}}. */
+/** Defines the settings of a {@code driver "aws"} block. */
 final class AwsSchema {
-    /** Docker Machine's flags, and the settings they stand for. */
+    /** Maps Docker Machine's flags to the equivalent settings. */
     private static final String FLAGS = """
             region                 region
             zone                   zones

@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The settings of one host, read by name; what is written in {@link AwsSchema}. */
+/** Provides typed access to the settings of one host, as defined in {@link AwsSchema}. */
 record AwsSettings(Entries entries) {
 
     private static final long GIB = 1L << 30;
 
     String region() {
-        return text("region").orElseThrow(() -> new IllegalArgumentException("an aws host has no region"));
+        return text("region").orElseThrow(() -> new IllegalArgumentException("the settings of an aws host have no region"));
     }
 
-    /** The full names of the zones among which the host has its place, {@code eu-central-1a}; none: any. */
+    /**
+     * Returns the full names of the zones the host may be placed in, such as {@code eu-central-1a}. An empty list
+     * allows any zone.
+     */
     List<String> zones() {
         return Values.textsOf(entries, "zones").stream()
                 .map(zone -> zone.length() == 1 ? region() + zone : zone)
@@ -34,7 +37,7 @@ record AwsSettings(Entries entries) {
         return Values.boolOf(entries, "public_address").orElse(true);
     }
 
-    /** Whether it is reached through another host of the topology. */
+    /** Returns whether skep connects through another host of the topology. */
     boolean throughHost() {
         return Values.textOf(Values.entriesOf(entries, "jump"), "host").isPresent();
     }
@@ -47,7 +50,7 @@ record AwsSettings(Entries entries) {
         return Values.boolOf(entries, setting).orElse(false);
     }
 
-    /** GiB of a disk. */
+    /** Returns a size setting in GiB. */
     Optional<Integer> gibibytes(String setting) {
         return Values.longOf(entries, setting).map(bytes -> Math.toIntExact(bytes / GIB));
     }

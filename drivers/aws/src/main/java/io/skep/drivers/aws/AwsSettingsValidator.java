@@ -7,7 +7,10 @@ import io.skep.plans.text.value.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is wrong with settings that fit the schema, as whole sentences. Pure; what is not known yet is passed over. */
+/**
+ * Checks settings that already match the schema and reports each problem in complete sentences. Makes no API requests
+ * and skips values that are not known yet.
+ */
 record AwsSettingsValidator(Entries settings, List<String> found) {
 
     private static final long GIB = 1L << 30;
@@ -23,14 +26,14 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         disks();
         jump();
         if (given("image_owner") && text("image").startsWith("ami-")) {
-            found.add("image_owner is for a pattern of names; " + text("image") + " is one image by itself.");
+            found.add("image_owner applies only to a name pattern, but " + text("image") + " is an AMI ID. Remove image_owner.");
         }
         if (given("spot_price") && !Values.boolOf(settings, "spot").orElse(false)) {
-            found.add("spot_price is for spot instances: write spot = true too.");
+            found.add("spot_price applies only to spot instances. Set spot = true as well.");
         }
         Values.textMapOf(settings, "tags").keySet().stream()
                 .filter(tag -> tag.startsWith("aws:") || tag.startsWith("io.skep.") || tag.equals("Name"))
-                .forEach(tag -> found.add("tags: \"" + tag + "\" is not yours to set: Amazon or skep does."));
+                .forEach(tag -> found.add("tags: \"" + tag + "\" is reserved for AWS or skep."));
         return found;
     }
 
@@ -40,12 +43,11 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         boolean throughHost = !(Values.entriesOf(settings, "jump").get("host") instanceof Value.Nothing);
         if (own && reachable && !throughHost && !given("ssh_from")) {
             found.add(
-                    "Nobody could log in, skep neither: write ssh_from = [\"ADDRESS/32\"] with the address from which you reach"
-                            + " the Internet (curl https://checkip.amazonaws.com tells it).");
+                    "No address is allowed to connect by SSH, so skep could not log in. Set ssh_from = [\"ADDRESS/32\"]" + " with your public IP address. Run `curl https://checkip.amazonaws.com` to find it.");
         }
         for (String setting : List.of("ssh_from", "engine_from", "open_ports")) {
             if (!own && given(setting)) {
-                found.add(setting + " has no effect with security_groups: those are used as they are.");
+                found.add(setting + " has no effect with security_groups, because skep does not modify existing groups.");
             }
         }
     }
@@ -54,14 +56,13 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         for (String setting : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, setting)) {
                 if (Cidr.parseBlockOrAddress(range).isEmpty()) {
-                    found.add(setting + ": \"" + range + "\" is no range of addresses; one looks like \"10.0.0.0/8\".");
+                    found.add(setting + ": \"" + range + "\" is not a valid CIDR range. Use a value such as \"10.0.0.0/8\".");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (IngressPorts.parse(port).isEmpty()) {
-                found.add("open_ports: \"" + port
-                        + "\" is no port; one looks like \"443\", \"53/udp\" or \"8000-8010\".");
+                found.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as \"443\", \"53/udp\" or \"8000-8010\".");
             }
         }
     }
@@ -71,15 +72,15 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         for (String zone : Values.textsOf(settings, "zones")) {
             if (zone.length() != 1 && !region.isEmpty() && !zone.startsWith(region)) {
                 found.add(
-                        "zones: \"" + zone + "\" is not in the region " + region + "; write a letter, such as \"a\".");
+                        "zones: \"" + zone + "\" is not in the region " + region + ". Use a zone letter, such as \"a\".");
             }
         }
         if (given("subnet") && (given("zones") || given("vpc"))) {
-            found.add("A subnet settles zone and VPC: write either subnet, or zones and vpc.");
+            found.add("subnet determines the zone and the VPC. Set either subnet, or zones and vpc.");
         }
         if (text("reached_by").equals("public")
                 && !Values.boolOf(settings, "public_address").orElse(true)) {
-            found.add("reached_by = \"public\" needs a public address.");
+            found.add("reached_by = \"public\" requires a public address, but public_address = false.");
         }
     }
 
@@ -87,10 +88,10 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         for (String setting : List.of("disk_size", "data_size")) {
             Values.longOf(settings, setting)
                     .filter(bytes -> bytes < GIB || bytes % GIB != 0)
-                    .ifPresent(bytes -> found.add(setting + " is not a number of whole gibibytes, such as \"20g\"."));
+                    .ifPresent(bytes -> found.add(setting + " must be a whole number of gibibytes, such as \"20g\"."));
         }
         if (given("disk_key") && !Values.boolOf(settings, "disk_encrypted").orElse(true)) {
-            found.add("disk_key is given, but disk_encrypted = false.");
+            found.add("disk_key is set, but disk_encrypted = false.");
         }
     }
 
@@ -98,7 +99,7 @@ record AwsSettingsValidator(Entries settings, List<String> found) {
         if (settings.get("jump") instanceof Entries jump) {
             boolean host = !(jump.get("host") instanceof Value.Nothing);
             if (host != jump.get("address") instanceof Value.Nothing) {
-                found.add("jump: write either host, another host of the topology, or address, that of a machine.");
+                found.add("jump: set exactly one of host (another host of the topology) and address (an external machine).");
             }
         }
     }

@@ -7,7 +7,7 @@ import software.amazon.awssdk.services.ec2.model.BlockDeviceMapping;
 import software.amazon.awssdk.services.ec2.model.EbsBlockDevice;
 import software.amazon.awssdk.services.ec2.model.Image;
 
-/** The disks of a new host, which go with it. */
+/** Describes the EBS volumes of a new host. They are deleted when the instance terminates. */
 record BlockDevices(AwsSettings settings) {
 
     private static final int LEAST = 16;
@@ -23,8 +23,9 @@ record BlockDevices(AwsSettings settings) {
     }
 
     /**
-     * What lays a file system on the disk for data and puts the engine's folders there, at the first start; empty where there is none. The disk
-     * is known by its size and by having nothing on it, since its name depends on the instance type.
+     * Returns the first-boot script that formats the data disk and mounts the engine's directories on it, or empty if
+     * the host has no data disk. The device name depends on the instance type, so the script looks for a blank disk of
+     * the right size.
      */
     Optional<String> script() {
         return settings.gibibytes("data_size").map(size -> """

@@ -9,15 +9,19 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SortedSet;
 
-/** By which EC2 knows that two requests mean one instance, also when the second comes from another process. */
+/**
+ * Derives the idempotency token by which EC2 recognizes two requests for the same instance, even if they come from
+ * different processes.
+ */
 final class ClientToken {
 
     private ClientToken() {}
 
     /**
-     * The token of a host's next instance.
+     * Returns the token for a host's next instance.
      *
-     * @param ended its earlier instances, as far as EC2 still tells of them: it remembers their tokens as long
+     * @param ended the IDs of the host's terminated instances that EC2 still lists. EC2 remembers their tokens for as
+     *     long as it lists them.
      */
     static String of(HostTag tag, SortedSet<String> ended) {
         return digest(List.of(
@@ -34,7 +38,7 @@ final class ClientToken {
             return HexFormat.of()
                     .formatHex(digest.digest(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java has no SHA-256", missing);
+            throw new IllegalStateException("this JVM does not support SHA-256", missing);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.skep.drivers.aws;
 
 import io.skep.plans.remote.RemoteException;
 
-/** Amazon answered a request with an error; its code tells callers which one. */
+/** Signals an error response from EC2. The error code identifies the cause. */
 final class Ec2ApiException extends RemoteException {
     private static final long serialVersionUID = 1L;
 
@@ -15,17 +15,17 @@ final class Ec2ApiException extends RemoteException {
         this.said = said;
     }
 
-    /** Amazon's own sentence; empty where it said none. */
+    /** Returns the error message from AWS, or an empty string if there was none. */
     String said() {
         return said;
     }
 
-    /** {@code InvalidGroup.Duplicate}. */
+    /** Returns the EC2 error code, such as {@code InvalidGroup.Duplicate}. */
     String code() {
         return code;
     }
 
-    /** Whether there is no such thing, or Amazon does not show it yet. */
+    /** Returns whether the resource does not exist or is not visible yet. */
     boolean notFound() {
         return code.endsWith(".NotFound");
     }

@@ -17,7 +17,7 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.Ec2ClientBuilder;
 
-/** The clients of EC2, one for each region and endpoint, made when they are first needed. */
+/** Creates EC2 clients on first use and caches one for each region and endpoint. */
 final class Ec2Clients {
 
     private static final int TRIES = 8;
@@ -38,24 +38,22 @@ final class Ec2Clients {
     }
 
     /**
-     * EC2 in a region.
+     * Returns the client for a region.
      *
-     * @param endpoint its URL, where it is not the region's own or that of {@code AWS_ENDPOINT_URL}
-     * @throws DriverUnavailableException where there are no credentials
+     * @param endpoint a URL that overrides the region's default endpoint and {@code AWS_ENDPOINT_URL}
+     * @throws DriverUnavailableException if no credentials are found
      */
     Ec2Region in(String region, Optional<String> endpoint) throws DriverUnavailableException {
         try {
             credentials.resolveCredentials();
         } catch (SdkClientException none) {
             throw new DriverUnavailableException(
-                    "There are no AWS credentials. skep takes what Amazon's own tools take: the variables AWS_ACCESS_KEY_ID"
-                            + " and AWS_SECRET_ACCESS_KEY, the profile that AWS_PROFILE names in ~/.aws, a web identity, or the role of"
-                            + " the machine it runs on. Type: aws configure   (or: aws sso login)");
+                    "No AWS credentials were found. Like the AWS CLI, skep uses the variables AWS_ACCESS_KEY_ID" + " and AWS_SECRET_ACCESS_KEY, the profile in ~/.aws that AWS_PROFILE names, a web identity," + " or the role of this machine. Run `aws configure` or `aws sso login`.");
         }
         return clouds.computeIfAbsent(new Where(region, endpoint), this::cloud);
     }
 
-    /** The regions that the account may use. */
+    /** Returns the regions that are enabled for the account. */
     List<String> regions() throws RemoteException, InterruptedException {
         return in(usualRegion(), Optional.empty())
                 .ask("DescribeRegions", ec2 -> ec2.describeRegions().regions())
@@ -65,7 +63,9 @@ final class Ec2Clients {
                 .toList();
     }
 
-    /** The region that Amazon's own tools would take; one that every account has, where nothing names any. */
+    /**
+     * Returns the region that the AWS CLI would use. If none is configured, returns us-east-1, which every account has.
+     */
     private static String usualRegion() {
         try {
             return DefaultAwsRegionProviderChain.builder().build().getRegion().id();

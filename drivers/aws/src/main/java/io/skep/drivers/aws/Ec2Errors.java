@@ -6,20 +6,24 @@ import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
- * Says what an error of EC2 means and what to do about it. The codes are those of "Error codes for the Amazon EC2 API" in Amazon's API
- * reference.
+ * Translates EC2 errors into messages that give the cause and the next step. The codes come from "Error codes for the
+ * Amazon EC2 API" in the AWS API reference.
  */
 final class Ec2Errors {
 
     private static final int LONGEST = 200;
 
     private static final Map<String, String> BESIDES = Map.of(
-            "RunInstances", "; tags need ec2:CreateTags as well, and instance_profile iam:PassRole",
-            "CreateSecurityGroup", "; tags need ec2:CreateTags as well");
+            "RunInstances", ". Tagging also requires ec2:CreateTags, and instance_profile requires iam:PassRole",
+            "CreateSecurityGroup", ". Tagging also requires ec2:CreateTags");
 
     private Ec2Errors() {}
 
-    /** What a request came to, named as people know it: {@code RunInstances}. */
+    /**
+     * Translates the failure of a request.
+     *
+     * @param action the name of the API action, such as {@code RunInstances}
+     */
     static Ec2ApiException of(String action, String region, AwsServiceException failed) {
         String code =
                 failed.awsErrorDetails() == null || failed.awsErrorDetails().errorCode() == null
@@ -33,7 +37,7 @@ final class Ec2Errors {
         return new Ec2ApiException(code, shortened(said), meaning(action, region, code, shortened(said)), retryable);
     }
 
-    /** What there is no more of, where that is why an instance was refused. */
+    /** Returns the shortage if EC2 refused to launch an instance for lack of capacity or quota. */
     static Optional<CapacityShortage> shortage(Ec2ApiException refused, String type, String region, String zone) {
         return switch (refused.code()) {
             case "InsufficientInstanceCapacity", "InsufficientHostCapacity" ->
@@ -42,7 +46,7 @@ final class Ec2Errors {
                         zone,
                         refused.code(),
                         refused.said(),
-                        "Write other zones or another instance_type, or apply again later."));
+                        "Choose other zones or another instance_type, or run `skep apply` again later."));
             case "InstanceLimitExceeded", "VcpuLimitExceeded", "MaxSpotInstanceCountExceeded" ->
                 Optional.of(
                         new CapacityShortage(
@@ -50,7 +54,7 @@ final class Ec2Errors {
                                 region,
                                 refused.code(),
                                 refused.said(),
-                                "Ask for more under Service Quotas in the AWS console, take another region, or destroy what is not needed."));
+                                "Request an increase under Service Quotas in the AWS console, use another region," + " or destroy resources that you no longer need."));
             default -> Optional.empty();
         };
     }
@@ -58,18 +62,14 @@ final class Ec2Errors {
     private static String meaning(String action, String region, String code, String said) {
         return switch (code) {
             case "UnauthorizedOperation", "AccessDenied", "AccessDeniedException" ->
-                "The AWS credentials do not allow ec2:" + action + " in " + region
-                        + ": add it to their IAM policy" + BESIDES.getOrDefault(action, "")
-                        + ". docs/drivers/aws.md has the whole policy";
+                "The AWS credentials do not allow ec2:" + action + " in " + region + ". Add the action to their IAM policy" + BESIDES.getOrDefault(action, "") + ". See docs/drivers/aws.md for the full policy";
             case "AuthFailure", "InvalidClientTokenId", "SignatureDoesNotMatch", "UnrecognizedClientException" ->
-                "AWS does not accept the credentials (" + code + "); type: aws sts get-caller-identity";
+                "AWS rejected the credentials (" + code + "). Run `aws sts get-caller-identity` to check them";
             case "ExpiredToken", "ExpiredTokenException", "RequestExpired" ->
-                "The AWS credentials have expired, or this machine's clock is wrong; log in again (aws sso login) and type the same once"
-                        + " more";
-            case "OptInRequired" -> "The AWS account may not use " + region + " or this image yet: " + said;
+                "The AWS credentials have expired, or this machine's clock is wrong." + " Log in again (`aws sso login`), then run the command again";
+            case "OptInRequired" -> "The AWS account has not opted in to " + region + " or to this image: " + said;
             case "InsufficientInstanceCapacity", "InsufficientHostCapacity", "SpotMaxPriceTooLow", "Unsupported" ->
-                "AWS has no such instance to give there now (" + code + "): " + said
-                        + " Write another instance_type or other zones, or try again later";
+                "AWS cannot provide this instance in this zone right now (" + code + "): " + said + " Choose another instance_type or other zones, or try again later";
             case "InstanceLimitExceeded",
                     "VcpuLimitExceeded",
                     "MaxSpotInstanceCountExceeded",
@@ -77,15 +77,12 @@ final class Ec2Errors {
                     "MaxIOPSLimitExceeded",
                     "SecurityGroupLimitExceeded",
                     "RulesPerSecurityGroupLimitExceeded" ->
-                "A quota of the AWS account in " + region + " is used up (" + code + "): " + said
-                        + " Ask for more under Service Quotas, or destroy what is not needed";
+                "The AWS account has reached a quota in " + region + " (" + code + "): " + said + " Request an increase under Service Quotas, or destroy resources that you no longer need";
             case "RequestLimitExceeded", "Throttling", "ThrottlingException" ->
-                "AWS takes no more requests from this account for now (" + code + " at " + action
-                        + "), after several tries; apply with a smaller -parallelism";
+                "AWS is still throttling this account after several attempts (" + code + " on " + action + "). Run the command again with a lower -parallelism";
             case "OperationNotPermitted" ->
-                "AWS does not permit " + action + ": " + said
-                        + " Where the instance is protected against termination, take the protection away first";
-            default -> "AWS refused " + action + " in " + region + " (" + code + "): " + said;
+                "AWS does not permit " + action + ": " + said + " If the instance has termination protection, disable it first";
+            default -> "AWS rejected " + action + " in " + region + " (" + code + "): " + said;
         };
     }
 

@@ -24,22 +24,23 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 
 /**
- * Makes, finds and destroys instances. A host comes in this order: the group that all share, its own group, the instance; and goes in the
- * opposite one, so that a kill at any moment leaves something that bears its marks.
+ * Creates, finds and destroys hosts on EC2. Creates the shared security group first, then the host's own group, then
+ * the instance, and destroys them in reverse order. Whatever an interrupted run leaves behind can therefore be found by
+ * its tags.
  */
 final class Ec2Hosts {
 
     private record Home(Ownership owner, Ec2Region cloud) {}
 
     private final Ec2Clients clouds;
-    // Shared by all who come; alone for the one who removes what is shared.
+    // Creating a host takes the read lock. Removing the shared resources takes the write lock.
     private final Map<Home, ReentrantReadWriteLock> gates = new ConcurrentHashMap<>();
 
     Ec2Hosts(Ec2Clients clouds) {
         this.clouds = clouds;
     }
 
-    /** With Amazon's chain of credentials, and a connection for each request. */
+    /** Returns an instance that uses the default AWS credential chain and opens one connection per request. */
     static Ec2Hosts usual() {
         return new Ec2Hosts(new Ec2Clients(
                 UrlConnectionHttpClient.create(),
@@ -73,7 +74,8 @@ final class Ec2Hosts {
             try {
                 ours.addAll(ours(site, region));
             } catch (RemoteException failed) {
-                // Whole organisations forbid all regions but their own; that must not hide what is in those.
+                // Some organizations deny access to all but a few regions. That must not hide the hosts in the allowed
+                // ones.
                 site.say(String.valueOf(failed.getMessage()));
             }
         }
@@ -101,8 +103,7 @@ final class Ec2Hosts {
         Found host = found(site, new InstanceWaiter(cloud, tag).untilRunning(id));
         if (!host.ready()) {
             throw new RemoteException(
-                    "The instance " + id + " of host " + tag.name()
-                            + " runs but has no public address; write reached_by = \"private\", or a jump, or have it made anew",
+                    "Instance " + id + " of host " + tag.name() + " is running but has no public address." + " Set reached_by = \"private\", add a jump block, or replace the host",
                     false);
         }
         return host;
@@ -185,7 +186,7 @@ final class Ec2Hosts {
                 Map.of("region", Values.text(region), "instance_type", Values.text(instance.instanceTypeAsString())));
     }
 
-    /** Those that are written, as they are now; what others have added is nobody's business here. */
+    /** Returns the current values of the configured tags. Ignores tags that were added outside skep. */
     private static Entries tags(AwsSettings settings, Instance instance) {
         SortedMap<String, String> written = settings.tags();
         TreeMap<String, String> now = new TreeMap<>(Ec2Instances.marks(instance).tags());

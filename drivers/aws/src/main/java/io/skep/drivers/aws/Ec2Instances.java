@@ -12,21 +12,21 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
-/** Finds instances by their tags and changes nothing. Those that ended stay visible for about an hour. */
+/**
+ * Looks up instances by their tags, without modifying anything. Terminated instances stay visible for about an hour.
+ */
 record Ec2Instances(Ec2Region cloud) {
 
-    /** The instance of a host, where there is one that has not ended. */
+    /** Returns the host's instance, unless it has none or the instance is terminated or shutting down. */
     Optional<Instance> of(HostTag tag) throws RemoteException, InterruptedException {
         List<Instance> ours = all(tag).stream().filter(Ec2Instances::lives).toList();
         if (ours.size() > 1) {
-            throw new UserError("Several instances in " + cloud.region() + " bear the marks of " + tag.address() + ": "
-                    + String.join(", ", ours.stream().map(Instance::instanceId).toList())
-                    + ". Terminate all but one and type the same once more.");
+            throw new UserError("Multiple instances in " + cloud.region() + " are tagged as " + tag.address() + ": " + String.join(", ", ours.stream().map(Instance::instanceId).toList()) + ". Terminate all but one, then run the command again.");
         }
         return ours.stream().findFirst();
     }
 
-    /** Every instance that ever was this host, as far as Amazon still shows it. */
+    /** Returns all instances of the host that EC2 still lists, including terminated ones. */
     List<Instance> all(HostTag tag) throws RemoteException, InterruptedException {
         return list(
                         Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, tag.owner().topology()),
@@ -36,27 +36,24 @@ record Ec2Instances(Ec2Region cloud) {
                 .toList();
     }
 
-    /** Refuses to go on where something that is not this host has its name. */
+    /** Throws {@link ForeignHost} if another instance has the host's name. */
     void refuseForeign(HostTag tag) throws RemoteException, InterruptedException {
         Optional<Instance> foreign = list(Ec2Tags.filter(Ec2Tags.NAME, Ec2Tags.nameOf(tag))).stream()
                 .filter(Ec2Instances::lives)
                 .filter(Predicate.not(instance -> marks(instance).is(tag)))
                 .findFirst();
         if (foreign.isPresent()) {
-            throw new ForeignHost("There is an instance " + foreign.get().instanceId() + " named " + Ec2Tags.nameOf(tag)
-                    + " in "
-                    + cloud.region() + " already, and " + marks(foreign.get()).whose()
-                    + "; rename or terminate it, or name this topology otherwise with skep { name = \"...\" }.");
+            throw new ForeignHost("An instance named " + Ec2Tags.nameOf(tag) + " (" + foreign.get().instanceId() + ") already exists in " + cloud.region() + ", and " + marks(foreign.get()).whose() + ". Rename or terminate it, or rename this topology with skep { name = \"...\" }.");
         }
     }
 
-    /** Whether a host of this state is left in the region. */
+    /** Returns whether the region has no live instance left that belongs to the owner. */
     boolean noneOf(Ownership owner) throws RemoteException, InterruptedException {
         return ofTopology(owner.topology()).stream()
                 .noneMatch(instance -> marks(instance).belongsTo(owner));
     }
 
-    /** The hosts of all topologies of a name. */
+    /** Returns the live instances of all topologies with the given name, in any lineage. */
     List<Instance> ofTopology(String topology) throws RemoteException, InterruptedException {
         return list(Ec2Tags.filter(Ownership.TOPOLOGY_LABEL, topology)).stream()
                 .filter(Ec2Instances::lives)

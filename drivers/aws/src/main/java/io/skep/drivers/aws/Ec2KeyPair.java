@@ -9,15 +9,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The key with which skep logs in: the user's own, or one that skep keeps for the hosts of a topology in a region.
+ * The SSH key that skep logs in with: the user's own, or one that skep generates for a topology's hosts in one region.
  *
- * @param written the user's own private key file
+ * @param written the user's own private key file, if configured
  */
 record Ec2KeyPair(LoginKey made, Optional<Path> written) {
 
     static Ec2KeyPair of(Site site) {
         AwsSettings settings = new AwsSettings(site.settings());
-        // Each region has a key of its own, because the last host of a region takes it along.
+        // Each region has its own key, because the key is deleted with the last host in the region.
         return new Ec2KeyPair(
                 new LoginKey(site, "aws-" + settings.region()),
                 settings.text("key").map(site::path));
@@ -31,7 +31,7 @@ record Ec2KeyPair(LoginKey made, Optional<Path> written) {
         return written.isPresent() || made.exists();
     }
 
-    /** The public line, of a key made now where there is none. */
+    /** Returns the public key in OpenSSH format. Generates the key first if necessary. */
     String publicLine() {
         if (written.isEmpty()) {
             return made.ensure();
@@ -40,8 +40,7 @@ record Ec2KeyPair(LoginKey made, Optional<Path> written) {
         try {
             return Files.readString(file).strip();
         } catch (IOException missing) {
-            throw new UserError("The public half of the key " + written.get()
-                    + " cannot be read; type: ssh-keygen -y -f " + written.get() + " > " + file);
+            throw new UserError("Cannot read the public key for " + written.get() + ". Run `ssh-keygen -y -f " + written.get() + " > " + file + "` to create it.");
         }
     }
 }

@@ -10,12 +10,13 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Vpc;
 
-/** Where a new host stands. */
+/** The subnet, VPC and availability zone of a new host. */
 record Ec2Placement(String subnet, String vpc, String zone) {
 
     /**
-     * Chooses it, the same each time it is asked: the subnet that is named; else the host's zone, or the first that the VPC reaches, and there
-     * the subnet that is Amazon's default or that treats public addresses as the host wants them.
+     * Chooses the placement deterministically. Uses the configured subnet if there is one. Otherwise uses the host's
+     * zone, or the first zone in which the VPC has a subnet. Within that zone, prefers the default subnet, then one
+     * whose public address setting matches the host's.
      */
     static Ec2Placement choose(Ec2Region cloud, AwsSettings settings, String host) throws RemoteException, InterruptedException {
         List<Filter> filters = new ArrayList<>();
@@ -41,17 +42,10 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                         .thenComparing(Subnet::subnetId))
                 .map(chosen -> new Ec2Placement(chosen.subnetId(), chosen.vpcId(), chosen.availabilityZone()))
                 .orElseThrow(() ->
-                        new UserError("There is no subnet in " + cloud.region() + " for host " + host + ", with "
-                                + String.join(
-                                        " and ",
-                                        filters.stream()
-                                                .map(each -> each.name() + " "
-                                                        + each.values().getFirst())
-                                                .toList())
-                                + "; write another subnet, or other zones."));
+                        new UserError("No subnet in " + cloud.region() + " is available for host " + host + " with " + String.join(" and ", filters.stream().map(each -> each.name() + " " + each.values().getFirst()).toList()) + ". Choose another subnet or other zones."));
     }
 
-    /** The addresses inside a VPC. */
+    /** Returns the CIDR blocks of a VPC. */
     static List<String> addresses(Ec2Region cloud, String vpc) throws RemoteException, InterruptedException {
         return cloud
                 .ask(
@@ -72,8 +66,7 @@ record Ec2Placement(String subnet, String vpc, String zone) {
                 .stream()
                 .map(Vpc::vpcId)
                 .findFirst()
-                .orElseThrow(() -> new UserError("The region " + cloud.region()
-                        + " has no default VPC: write vpc or subnet (aws ec2 create-default-vpc makes one)."));
+                .orElseThrow(() -> new UserError("Region " + cloud.region() + " has no default VPC. Set vpc or subnet, or run `aws ec2 create-default-vpc`."));
     }
 
     private static Filter filter(String name, String value) {

@@ -27,8 +27,8 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
     /**
      * Sends one request.
      *
-     * @param action its name in the API and, behind {@code ec2:}, in IAM policies
-     * @throws Ec2ApiException where Amazon answered with an error
+     * @param action the name of the API action, which IAM policies prefix with {@code ec2:}
+     * @throws Ec2ApiException if AWS returns an error
      */
     <T> T ask(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         try {
@@ -36,16 +36,19 @@ record Ec2Region(Ec2Client client, String region, RetryPolicy stateChange, Retry
         } catch (AwsServiceException failed) {
             throw Ec2Errors.of(action, region, failed);
         } catch (AbortedException interrupted) {
-            InterruptedException stop = new InterruptedException("while AWS was asked for " + action);
+            InterruptedException stop = new InterruptedException("interrupted during the AWS request " + action);
             stop.initCause(interrupted);
             throw stop;
         } catch (SdkClientException failed) {
             throw new RemoteException(
-                    "EC2 in " + region + " does not answer " + action + ": " + failed.getMessage(), true, failed);
+                    "EC2 in " + region + " did not respond to " + action + ": " + failed.getMessage(), true, failed);
         }
     }
 
-    /** The same about something made a moment ago: Amazon shows new things a few seconds late. */
+    /**
+     * Sends a request about a resource that was just created. Retries on "not found", because new resources take a few
+     * seconds to become visible.
+     */
     <T> T askAboutNew(String action, Function<Ec2Client, T> request) throws RemoteException, InterruptedException {
         Backoff backoff = consistency.start();
         while (true) {

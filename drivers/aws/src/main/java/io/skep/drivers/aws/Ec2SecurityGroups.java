@@ -14,15 +14,17 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
 /**
- * The security groups that skep makes: one that the hosts of a topology share, in which they reach each other, and one for each host, with what
- * it lets in from outside.
+ * Manages the security groups that skep creates. One group is shared by a topology's hosts and lets them reach each
+ * other. Each host also has its own group for inbound traffic from outside.
  */
 record Ec2SecurityGroups(Ec2Region cloud) {
 
     private static final int SHORT = 8;
     private static final String IN_USE = "DependencyViolation";
 
-    /** Makes both groups of a host where they are missing, sets their rules right, and gives their ids. */
+    /**
+     * Creates the shared group and the host's group if they are missing, updates their rules, and returns their IDs.
+     */
     List<String> ensure(HostTag tag, AwsSettings settings, String vpc) throws RemoteException, InterruptedException {
         String shared =
                 ensure(vpc, sharedName(tag.owner()), Ec2Tags.of(tag.owner()), "Hosts of a topology, among themselves");
@@ -35,21 +37,24 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         return List.of(shared, own);
     }
 
-    /** The group of one host. */
+    /** Returns the host's own group. */
     Optional<SecurityGroup> of(HostTag tag) throws RemoteException, InterruptedException {
         return marked(tag.owner()).stream()
                 .filter(group -> marks(group).is(tag))
                 .findFirst();
     }
 
-    /** What the hosts of a topology share; one for each VPC they were in. */
+    /** Returns the groups that a topology's hosts share, one for each VPC that has had a host. */
     List<SecurityGroup> shared(Ownership owner) throws RemoteException, InterruptedException {
         return marked(owner).stream()
                 .filter(group -> marks(group).text(Ownership.ADDRESS_LABEL).isEmpty())
                 .toList();
     }
 
-    /** Removes a group that no instance is in any more; Amazon notices that a few seconds late. */
+    /**
+     * Deletes a group that no instance uses. Retries while AWS still reports it as in use, which can last a few
+     * seconds.
+     */
     void remove(SecurityGroup group) throws RemoteException, InterruptedException {
         Backoff backoff = cloud.consistency().start();
         while (true) {
@@ -69,10 +74,13 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         }
     }
 
-    /** Removes what the hosts of a topology shared. One that is not gone yet may still let its members in: that one takes it along. */
+    /**
+     * Deletes the shared groups of a topology. A shared group stays if a remaining host's group still refers to it, and
+     * is deleted when that host is destroyed.
+     */
     void removeShared(Ownership owner) throws RemoteException, InterruptedException {
         for (SecurityGroup group : shared(owner)) {
-            // Asked before: one that was in the way may be gone by the time the refusal is here.
+            // Check before the request: the group that blocks the deletion may be gone by the time the error arrives.
             boolean last = marked(owner).size() == shared(owner).size();
             try {
                 remove(group);
@@ -110,7 +118,10 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         }
     }
 
-    /** One that another thread, or a request whose answer was lost, made a moment ago. */
+    /**
+     * Waits for a group that was just created by another thread, or by a request whose response was lost, and returns
+     * its ID.
+     */
     private String appearing(String vpc, String name, Ec2Tags marks, Ec2ApiException duplicate)
             throws RemoteException, InterruptedException {
         return cloud.consistency().poll(() -> find(vpc, name, marks)).orElseThrow(() -> duplicate);
@@ -120,8 +131,7 @@ record Ec2SecurityGroups(Ec2Region cloud) {
         Optional<SecurityGroup> group =
                 list(filter("vpc-id", vpc), filter("group-name", name)).stream().findFirst();
         if (group.isPresent() && !marks(group.get()).marksTheSameAs(marks)) {
-            throw new ForeignHost("There is a security group " + name + " in " + vpc + " already, and "
-                    + marks(group.get()).whose() + "; remove or rename it.");
+            throw new ForeignHost("A security group named " + name + " already exists in " + vpc + ", and " + marks(group.get()).whose() + ". Remove or rename it.");
         }
         return group.map(SecurityGroup::groupId);
     }
@@ -160,7 +170,11 @@ record Ec2SecurityGroups(Ec2Region cloud) {
                 .toList();
     }
 
-    /** Amazon takes all or nothing: false where a lost answer, or another thread, has allowed some of it already and the next attempt is due. */
+    /**
+     * Authorizes the rules. AWS accepts all of them or none.
+     *
+     * @return false if some already exist, because of a lost response or another thread, and the caller should retry
+     */
     private boolean allow(String id, List<IngressRule> rules, Backoff backoff) throws RemoteException, InterruptedException {
         try {
             cloud.askAboutNew(

@@ -10,21 +10,21 @@ import java.util.TreeMap;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
-/** The tags by which skep knows again what it made. */
+/** The tags of an EC2 resource, by which skep recognizes what it created. */
 record Ec2Tags(Map<String, String> tags) {
 
     static final String NAME = "Name";
     static final String HOST = "io.skep.host";
     static final String HOST_KEY = "io.skep.host-key";
 
-    /** What an object bears. */
+    /** Converts the tags that EC2 reports for a resource. */
     static Ec2Tags read(List<Tag> tags) {
         TreeMap<String, String> read = new TreeMap<>();
         tags.forEach(tag -> read.put(tag.key(), tag.value()));
         return new Ec2Tags(read);
     }
 
-    /** What all hosts of a topology share. */
+    /** Returns the tags for resources that all hosts of a topology share. */
     static Ec2Tags of(Ownership owner) {
         return new Ec2Tags(Map.of(
                 NAME,
@@ -35,7 +35,7 @@ record Ec2Tags(Map<String, String> tags) {
                 owner.lineage()));
     }
 
-    /** What belongs to one host. */
+    /** Returns the tags for resources of one host. */
     static Ec2Tags of(HostTag tag) {
         return of(tag.owner())
                 .with(Map.of(
@@ -47,7 +47,7 @@ record Ec2Tags(Map<String, String> tags) {
                         tag.name()));
     }
 
-    /** What a host is called in Amazon's console; nothing else may have that name. */
+    /** Returns the host's name in the AWS console. No other instance may have this name. */
     static String nameOf(HostTag tag) {
         return tag.owner().topology() + "-" + tag.name();
     }
@@ -80,7 +80,7 @@ record Ec2Tags(Map<String, String> tags) {
                 .allMatch(tag -> text(tag).equals(other.text(tag)));
     }
 
-    /** What the marks say, where they are those of a host. */
+    /** Returns the host that these tags identify, if any. */
     Optional<HostTag> hostTag() {
         if (text(Ownership.LINEAGE_LABEL).isEmpty() || text(HOST).isEmpty()) {
             return Optional.empty();
@@ -93,10 +93,10 @@ record Ec2Tags(Map<String, String> tags) {
         }
     }
 
-    /** Whose it seems to be, for people. */
+    /** Describes the apparent owner, as a clause for error messages. */
     String whose() {
         return text(Ownership.TOPOLOGY_LABEL).isEmpty()
-                ? "skep did not make it"
+                ? "skep did not create it"
                 : "it belongs to " + text(Ownership.ADDRESS_LABEL) + " of topology \"" + text(Ownership.TOPOLOGY_LABEL)
                         + "\" with lineage " + text(Ownership.LINEAGE_LABEL);
     }
@@ -105,7 +105,10 @@ record Ec2Tags(Map<String, String> tags) {
         return tags.getOrDefault(tag, "");
     }
 
-    /** A filter for what bears exactly this tag; Amazon takes * and ? for wildcards unless they are escaped. */
+    /**
+     * Returns a filter that matches exactly this tag value. Escapes {@code *} and {@code ?}, which EC2 treats as
+     * wildcards.
+     */
     static Filter filter(String tag, String value) {
         return Filter.builder()
                 .name("tag:" + tag)

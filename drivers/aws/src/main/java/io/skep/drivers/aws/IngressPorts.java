@@ -5,22 +5,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Ports of one protocol.
+ * A range of ports for one protocol.
  *
- * @param protocol as Amazon names it: {@code tcp}, {@code udp}, or the number of a protocol that has no ports
- * @param first port, or -1 where there are none
- * @param last port, or -1
+ * @param protocol the EC2 protocol name: {@code tcp}, {@code udp}, or the number of a protocol without ports
+ * @param first the first port, or -1 if the protocol has no ports
+ * @param last the last port, or -1 if the protocol has no ports
  */
 record IngressPorts(String protocol, int first, int last) {
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?(?:/(tcp|udp))?");
 
-    /** One port. */
+    /** Returns the range that contains a single port. */
     static IngressPorts of(String protocol, int port) {
         return new IngressPorts(protocol, port, port);
     }
 
-    /** Reads {@code 443}, {@code 53/udp}, {@code 30000-30100/tcp}; empty where it is none of these. */
+    /**
+     * Parses a value such as {@code 443}, {@code 53/udp} or {@code 30000-30100/tcp}. Returns empty if it is invalid.
+     */
     static Optional<IngressPorts> parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {

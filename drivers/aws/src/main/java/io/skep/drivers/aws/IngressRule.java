@@ -12,16 +12,18 @@ import software.amazon.awssdk.services.ec2.model.SecurityGroup;
 import software.amazon.awssdk.services.ec2.model.UserIdGroupPair;
 
 /**
- * One thing that a security group lets in.
+ * One inbound rule of a security group.
  *
- * @param source a range of addresses, or the id of a group whose members are meant
+ * @param source a CIDR range, or the ID of a group whose members are allowed
  * @param meaning the rule's description
  */
 record IngressRule(IngressPorts ports, String source, String meaning) {
 
     private static final String OURS = "skep: ";
 
-    /** What nodes of a swarm need of each other, and nobody else: docs.docker.com/engine/swarm/swarm-tutorial. */
+    /**
+     * Returns the rules that swarm nodes need among themselves. Source: docs.docker.com/engine/swarm/swarm-tutorial.
+     */
     static List<IngressRule> ofMembers(String group) {
         return List.of(
                 new IngressRule(IngressPorts.of("tcp", 2377), group, OURS + "swarm management"),
@@ -32,10 +34,10 @@ record IngressRule(IngressPorts ports, String source, String meaning) {
     }
 
     /**
-     * What one host lets in besides.
+     * Returns the rules of a host's own group.
      *
-     * @param inside the addresses of its VPC, for a host that only those can reach
-     * @param shared the group of all hosts: one of them may be what it is reached through
+     * @param inside the CIDR blocks of the VPC, used for a host that is reachable only from there
+     * @param shared the ID of the shared group, one of whose members may be the jump host
      */
     static List<IngressRule> ofHost(AwsSettings settings, List<String> inside, String shared) {
         List<IngressRule> rules = new ArrayList<>();
@@ -58,14 +60,14 @@ record IngressRule(IngressPorts ports, String source, String meaning) {
         return distinct(rules);
     }
 
-    /** Amazon refuses what says the same twice. */
+    /** Removes duplicates, which AWS rejects. */
     private static List<IngressRule> distinct(List<IngressRule> rules) {
         List<IngressRule> distinct = new ArrayList<>();
         rules.stream().filter(rule -> distinct.stream().noneMatch(rule::same)).forEach(distinct::add);
         return distinct;
     }
 
-    /** What a group lets in now. */
+    /** Returns the current rules of a group. */
     static List<IngressRule> of(SecurityGroup group) {
         List<IngressRule> rules = new ArrayList<>();
         for (IpPermission each : group.ipPermissions()) {
@@ -81,12 +83,15 @@ record IngressRule(IngressPorts ports, String source, String meaning) {
         return rules;
     }
 
-    /** Whether both let in the same; Amazon keeps one of them only, whatever their meanings. */
+    /**
+     * Returns whether both rules allow the same traffic. AWS treats such rules as duplicates even if their descriptions
+     * differ.
+     */
     boolean same(IngressRule other) {
         return ports.equals(other.ports) && source.equals(other.source);
     }
 
-    /** Whether skep made it: rules added by hand are left alone. */
+    /** Returns whether skep created this rule. skep does not touch rules that were added manually. */
     boolean ours() {
         return meaning.startsWith(OURS);
     }

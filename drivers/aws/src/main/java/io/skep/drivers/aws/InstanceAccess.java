@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Instance;
 
-/** How an instance is reached: at which of its addresses, and through what. */
+/** Determines how skep connects to an instance: which of its addresses to use, and which jump host. */
 record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair login) {
 
     static InstanceAccess of(Site site) {
         return new InstanceAccess(site, new AwsSettings(site.settings()), Ec2KeyPair.of(site));
     }
 
-    /** Empty while it has no such address. */
+    /** Returns the instance's SSH endpoint, or empty if it does not have the required address yet. */
     Optional<Endpoint> to(Instance instance) {
         String address = privately() ? instance.privateIpAddress() : instance.publicIpAddress();
         if (address == null || address.isEmpty()) {
@@ -33,7 +33,7 @@ record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair login) {
         return Optional.of(jump(host).map(host::through).orElse(host));
     }
 
-    /** Whether the address inside the VPC is used. */
+    /** Returns whether skep connects to the address inside the VPC. */
     boolean privately() {
         return settings.text("reached_by")
                 .map("private"::equals)
@@ -68,7 +68,10 @@ record InstanceAccess(Site site, AwsSettings settings, Ec2KeyPair login) {
                 : new HostTrust.PublicKey(hostKey);
     }
 
-    /** A reference is kept without its kind, and with it where it leads into a module. */
+    /**
+     * Converts a host reference to a resource address. A reference omits the resource kind unless it points into a
+     * module.
+     */
     private static String address(String reference) {
         return reference.startsWith("module.") ? reference : HostType.KIND + "." + reference;
     }

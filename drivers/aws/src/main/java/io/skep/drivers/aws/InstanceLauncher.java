@@ -27,19 +27,19 @@ import software.amazon.awssdk.services.ec2.model.RunInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.SpotInstanceType;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
-/** Starts the instance of one host, and never a second one, whatever became of earlier requests. */
+/** Launches the instance of one host. Never launches a duplicate, whatever the outcome of earlier requests. */
 record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, String loginLine) {
 
     private static final int LONGEST_USER_DATA = 16 << 10;
     private static final int GENERATIONS = 5;
 
-    /** Gives the id of the instance; it may not run yet. */
+    /** Launches the instance and returns its ID. The instance may not be running yet. */
     String start(Ec2Placement place, List<String> groups) throws RemoteException, InterruptedException {
         RunInstancesRequest request = request(new AmiSelector(cloud).choose(settings), place, groups);
         TreeSet<String> ended = new TreeSet<>();
         for (Instance instance : new Ec2Instances(cloud).all(tag)) {
             if (Ec2Instances.lives(instance)) {
-                // An earlier run has started it, and Amazon shows it only now.
+                // An earlier run launched this instance, and it has only now become visible.
                 return instance.instanceId();
             }
             ended.add(instance.instanceId());
@@ -51,12 +51,11 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
             if (started.filter(Ec2Instances::lives).isPresent()) {
                 return started.get().instanceId();
             }
-            // The token still stands for an instance that has ended.
+            // The token still refers to a terminated instance.
             ended.add(started.map(Instance::instanceId).orElse(token));
         }
         throw new RemoteException(
-                "AWS answers each request for host " + tag.name()
-                        + " with an instance that has ended; try again in an hour",
+                "AWS returned a terminated instance for every request to launch host " + tag.name() + ". Try again in an hour",
                 false);
     }
 
@@ -75,7 +74,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
             if (refused.code().equals("IdempotentInstanceTerminated")) {
                 return Optional.empty();
             }
-            // An earlier run has used the token, with another host key: its instance is there, or will be seen soon.
+            // An earlier run used the token with a different host key. Its instance exists or will be visible soon.
             if (!refused.code().equals("IdempotentParameterMismatch")) {
                 throw refused;
             }
@@ -119,7 +118,10 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
         return request.build();
     }
 
-    /** Only once: a request that stays would start the host again after it was destroyed. */
+    /**
+     * Returns the options of a one-time spot request. A persistent request would relaunch the host after it was
+     * destroyed.
+     */
     private InstanceMarketOptionsRequest spot() {
         return InstanceMarketOptionsRequest.builder()
                 .marketType(MarketType.SPOT)
@@ -152,8 +154,7 @@ record InstanceLauncher(Ec2Region cloud, HostTag tag, AwsSettings settings, Stri
         String text = besides.isEmpty() ? first.userData() : first.userData(besides.toArray(String[]::new));
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > LONGEST_USER_DATA) {
-            throw new UserError("The user_data of " + tag.address() + " is too long: EC2 takes " + LONGEST_USER_DATA
-                    + " bytes, and with what skep tells the host it has " + bytes.length + ".");
+            throw new UserError("The user_data of " + tag.address() + " is too long. EC2 accepts " + LONGEST_USER_DATA + " bytes, but together with skep's own cloud-init configuration it is " + bytes.length + " bytes.");
         }
         return Base64.getEncoder().encodeToString(bytes);
     }

@@ -7,18 +7,16 @@ import io.skep.plans.remote.RemoteException;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
-/** Brings an instance that was made earlier back to where it can be used, as its settings are now. */
+/** Brings an existing instance in line with its current settings and starts it. */
 record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
 
-    /** Gives its id. */
+    /** Updates the instance's security groups and tags, starts it if necessary, and returns its ID. */
     String revive(Instance instance) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         AwsSettings settings = new AwsSettings(site.settings());
         Ec2KeyPair login = Ec2KeyPair.of(site);
         if (!login.exists()) {
-            throw new UserError("The key " + login.file() + ", with which skep logs in to host " + tag.name()
-                    + ", is not on this machine. Copy it from where the host was made, or have the host made anew: skep apply -replace="
-                    + tag.address());
+            throw new UserError("The SSH key " + login.file() + " for host " + tag.name() + " is not on this machine." + " Copy it from the machine that created the host, or replace the host with `skep apply -replace=" + tag.address() + "`.");
         }
         if (settings.texts("security_groups").isEmpty()) {
             new Ec2SecurityGroups(cloud).ensure(tag, settings, instance.vpcId());
@@ -35,11 +33,11 @@ record InstanceReconciler(Ec2Region cloud, HostTag tag, Site site) {
         return id;
     }
 
-    /** Starts it where it is stopped, or about to be. */
+    /** Starts the instance if it is stopped or stopping. */
     void start(Instance instance) throws RemoteException, InterruptedException {
         String id = instance.instanceId();
         if (instance.state().name() == InstanceStateName.STOPPING) {
-            site.say("Waiting until " + id + " has stopped");
+            site.say("Waiting for instance " + id + " to stop");
             new InstanceWaiter(cloud, tag).untilStopped(id);
         }
         if (instance.state().name() == InstanceStateName.STOPPING

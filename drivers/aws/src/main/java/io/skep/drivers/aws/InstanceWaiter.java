@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
-/** Waits for an instance to get somewhere. */
+/** Polls an instance until it is running, stopped or terminated. */
 record InstanceWaiter(Ec2Region cloud, HostTag tag) {
 
     Instance untilRunning(String id) throws RemoteException, InterruptedException {
@@ -15,10 +15,10 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
                 id, instance -> instance.state().name() == InstanceStateName.RUNNING || !Ec2Instances.lives(instance));
         if (!Ec2Instances.lives(host)) {
             String why = host.stateReason() == null
-                    ? "AWS does not say why"
+                    ? "AWS gave no reason"
                     : host.stateReason().message();
             throw new RemoteException(
-                    "The instance " + id + " of host " + tag.name() + " ended right after its start: " + why, false);
+                    "Instance " + id + " of host " + tag.name() + " terminated immediately after it started: " + why, false);
         }
         return host;
     }
@@ -45,8 +45,7 @@ record InstanceWaiter(Ec2Region cloud, HostTag tag) {
                 return instance;
             }
             if (!backoff.awaitNext()) {
-                throw RemoteException.stillOpen("The instance " + id + " of host " + tag.name() + " is still "
-                        + instance.state().nameAsString() + "; type the same again, which goes on waiting");
+                throw RemoteException.stillOpen("Instance " + id + " of host " + tag.name() + " is still " + instance.state().nameAsString() + ". Run the command again to continue waiting");
             }
         }
     }

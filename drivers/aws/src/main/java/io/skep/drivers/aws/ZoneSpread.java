@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Gives each host its zone by nothing but its name, so that a run that was broken off chooses the same again. Names with a number,
- * {@code manager-1} to {@code manager-3}, go round in turn; others fall as they fall.
+ * Assigns each host a zone based only on its name, so that an interrupted run makes the same choice again. Numbered
+ * names, such as {@code manager-1} to {@code manager-3}, are assigned round-robin. Other names are hashed.
  */
 final class ZoneSpread {
 
@@ -16,7 +16,11 @@ final class ZoneSpread {
 
     private ZoneSpread() {}
 
-    /** The one of these zones in which a host is; there is at least one. */
+    /**
+     * Returns the zone for a host.
+     *
+     * @param zones the candidate zones; must not be empty
+     */
     static String zoneOf(String host, List<String> zones) {
         Matcher number = NUMBER.matcher(host);
         long place = number.find() ? Long.parseLong(number.group(1)) : sum(host);

@@ -1,6 +1,6 @@
 /**
- * Hosts that are instances of Amazon EC2. {@link io.skep.drivers.aws.AwsDriver} and what it needs to read settings load no class of Amazon's SDK;
- * everything behind {@link io.skep.drivers.aws.Ec2Hosts} does.
+ * The driver for Amazon EC2. {@link io.skep.drivers.aws.AwsDriver} and the classes that read its settings do not load
+ * the AWS SDK. Only {@link io.skep.drivers.aws.Ec2Hosts} and the classes it uses do.
  */
 @NullMarked
 package io.skep.drivers.aws;

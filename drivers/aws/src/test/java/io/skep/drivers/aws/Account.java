@@ -20,17 +20,17 @@ import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
 
 /**
- * An account at the imitation of EC2: one way to it for drivers, that can fail, and a plain one to look with.
+ * A test account on the EC2 emulator.
  *
- * @param way for drivers
- * @param plain to look at what they did
+ * @param way the HTTP client for drivers, which can inject faults
+ * @param plain a client without faults, for inspecting what the drivers did
  */
 record Account(StrictEc2 way, Ec2Client plain) {
 
     static final String REGION = "eu-central-1";
     static final String DEBIAN = "ami-0a0000000000000d2";
 
-    /** What is written for a host at least. */
+    /** The minimal settings of a host. */
     static final Map<String, Value> SETTINGS =
             Map.of("region", Values.text(REGION), "ssh_from", Values.texts(List.of("198.51.100.7/32")));
 
@@ -70,7 +70,7 @@ record Account(StrictEc2 way, Ec2Client plain) {
         return all;
     }
 
-    /** The instances of a topology that have not ended. */
+    /** Returns the live instances of a topology. */
     List<Instance> instances(String topology) {
         return plain.describeInstances(request -> request.filters(of(topology))).reservations().stream()
                 .flatMap(each -> each.instances().stream())
@@ -78,7 +78,7 @@ record Account(StrictEc2 way, Ec2Client plain) {
                 .toList();
     }
 
-    /** How many objects of a topology there are, of all kinds. */
+    /** Counts a topology's resources of all kinds. */
     int objects(String topology) {
         Filter ours = of(topology);
         return instances(topology).size()

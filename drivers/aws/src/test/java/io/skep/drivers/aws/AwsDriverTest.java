@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.ec2.model.ResourceType;
 import software.amazon.awssdk.services.ec2.model.TagSpecification;
 
-/** The driver keeps the contract on an imitation of EC2 that is as strict as Amazon about client tokens. */
+/** Runs the driver contract against an EC2 emulator that enforces client tokens as AWS does. */
 @Tag("lab")
 class AwsDriverTest extends PoweredContract {
 
@@ -60,7 +60,7 @@ class AwsDriverTest extends PoweredContract {
     }
 
     @Test
-    void the_example_is_planned_and_its_hosts_come_and_go() throws Exception {
+    void plans_the_example_and_creates_and_destroys_its_hosts() throws Exception {
         Map<String, String> environment = Map.of(
                 "AWS_ACCESS_KEY_ID",
                 "test",

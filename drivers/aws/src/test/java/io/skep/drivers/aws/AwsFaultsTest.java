@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
-/** What becomes of a host when Amazon is slow, silent, forgetful or says no. */
+/** Tests the driver against delays, lost responses, eventual consistency and errors from AWS. */
 @Tag("lab")
 class AwsFaultsTest {
 
@@ -48,7 +48,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void an_answer_lost_at_any_act_of_a_creation_makes_no_second_object() throws Exception {
+    void a_lost_response_at_any_point_of_a_create_causes_no_duplicate() throws Exception {
         account.driver().create(site(), tag("alpha"));
         int acts = ec2.acts.size();
         int objects = account.objects(topology);
@@ -58,18 +58,18 @@ class AwsFaultsTest {
             StrictEc2 losing = ec2.losingAnswer(lost);
             Found host = account.driver(losing).create(site(), tag("alpha"));
 
-            assertThat(host.ready()).as("answer %d lost", lost).isTrue();
-            assertThat(losing.acts).as("answer %d lost", lost).hasSizeGreaterThan(acts);
-            assertThat(account.instances(topology)).as("answer %d lost", lost).hasSize(1);
-            assertThat(account.objects(topology)).as("answer %d lost", lost).isEqualTo(objects);
+            assertThat(host.ready()).as("response %d lost", lost).isTrue();
+            assertThat(losing.acts).as("response %d lost", lost).hasSizeGreaterThan(acts);
+            assertThat(account.instances(topology)).as("response %d lost", lost).hasSize(1);
+            assertThat(account.objects(topology)).as("response %d lost", lost).isEqualTo(objects);
             account.driver().destroy(site(), tag("alpha"));
-            assertThat(account.objects(topology)).as("answer %d lost", lost).isZero();
+            assertThat(account.objects(topology)).as("response %d lost", lost).isZero();
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"DescribeInstances", "CreateSecurityGroup", "RunInstances", "TerminateInstances"})
-    void a_throttled_request_is_sent_again(String action) throws Exception {
+    void retries_a_throttled_request(String action) throws Exception {
         ec2.refuse(action, "RequestLimitExceeded");
         account.driver().create(site(), tag("alpha"));
         account.driver().destroy(site(), tag("alpha"));
@@ -78,7 +78,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void a_token_whose_instance_has_ended_and_is_not_shown_any_more_is_followed_by_another() throws Exception {
+    void uses_a_new_token_if_the_old_one_belongs_to_an_unlisted_terminated_instance() throws Exception {
         ec2.refuse("RunInstances", "IdempotentInstanceTerminated");
 
         assertThat(account.driver().create(site(), tag("alpha")).ready()).isTrue();
@@ -87,9 +87,9 @@ class AwsFaultsTest {
         account.driver().destroy(site(), tag("alpha"));
     }
 
-    @ParameterizedTest(name = "shown after {0} looks")
+    @ParameterizedTest(name = "visible after {0} reads")
     @ValueSource(ints = {1, 2, 3, 4})
-    void an_instance_that_a_killed_run_started_and_nobody_sees_yet_is_not_started_twice(int late) throws Exception {
+    void does_not_duplicate_an_instance_from_a_killed_run_that_is_not_visible_yet(int late) throws Exception {
         assertThatThrownBy(() -> account.driver(ec2.dyingAfter(5)).create(site(), tag("alpha")))
                 .isInstanceOf(Killed.class)
                 .hasMessageContaining("RunInstances");
@@ -106,7 +106,7 @@ class AwsFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"CreateSecurityGroup", "RunInstances"})
-    void a_request_that_arrives_after_it_was_sent_again_makes_nothing_twice(String action) throws Exception {
+    void a_request_that_arrives_after_its_retry_causes_no_duplicate(String action) throws Exception {
         ec2.delay(action);
         account.driver().create(site(), tag("alpha"));
         int objects = account.objects(topology);
@@ -119,7 +119,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void what_stands_on_a_later_page_is_found() throws Exception {
+    void finds_resources_on_later_pages() throws Exception {
         List.of("DescribeImages", "DescribeSubnets").forEach(ec2::page);
         Found host = account.driver().create(site(), tag("alpha"));
 
@@ -132,7 +132,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void a_region_that_may_not_be_asked_does_not_hide_the_hosts_of_others() throws Exception {
+    void a_forbidden_region_does_not_hide_hosts_in_other_regions() throws Exception {
         Found host = account.driver().create(site(), tag("alpha"));
         List<String> unasked = new ArrayList<>();
         Site listing = new Site(site().owner(), folder, site().ownFolder(), Entries.NONE, unasked::add);
@@ -144,7 +144,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void a_group_that_amazon_still_believes_in_use_goes_a_little_later() throws Exception {
+    void retries_deleting_a_group_that_aws_still_reports_as_in_use() throws Exception {
         account.driver().create(site(), tag("alpha"));
         ec2.refuse("DeleteSecurityGroup", "DependencyViolation");
         account.driver().destroy(site(), tag("alpha"));
@@ -160,7 +160,7 @@ class AwsFaultsTest {
         "Unsupported, other zones",
         "AuthFailure, aws sts get-caller-identity",
     })
-    void a_refusal_says_what_to_do(String code, String hint) throws Exception {
+    void an_api_error_includes_the_next_step(String code, String hint) throws Exception {
         ec2.refuse("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
@@ -178,7 +178,7 @@ class AwsFaultsTest {
         "VcpuLimitExceeded, eu-central-1, Service Quotas",
         "InstanceLimitExceeded, eu-central-1, Service Quotas",
     })
-    void what_amazon_has_no_more_of_is_told_in_parts(String code, String place, String advice) throws Exception {
+    void reports_a_capacity_shortage_with_location_and_advice(String code, String place, String advice) throws Exception {
         ec2.refuse("RunInstances", code);
 
         assertThatThrownBy(() -> account.driver().create(site(), tag("alpha")))
@@ -192,7 +192,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void hosts_made_and_destroyed_at_once_share_one_group_and_leave_nothing() throws Exception {
+    void concurrent_hosts_share_one_group_and_leave_nothing_behind() throws Exception {
         Driver driver = account.driver();
         atOnce(name -> driver.create(site(), tag(name)));
         assertThat(account.instances(topology)).hasSize(6);
@@ -208,7 +208,7 @@ class AwsFaultsTest {
     }
 
     @Test
-    void without_credentials_nothing_is_said_about_hosts_but_what_to_type() {
+    void missing_credentials_make_the_driver_unavailable_with_a_hint() {
         Ec2Clients nobody = new Ec2Clients(
                 ec2,
                 () -> {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.ec2.model.IpPermission;
 
-/** Whom the security groups of hosts let in, and how long they stay. */
+/** Tests the rules and the lifecycle of the hosts' security groups. */
 @Tag("lab")
 class AwsGroupsTest {
 
@@ -48,13 +48,13 @@ class AwsGroupsTest {
     }
 
     @AfterEach
-    void nothing_is_left() throws Exception {
+    void destroy_leaves_nothing_behind() throws Exception {
         account.driver().destroy(site(Map.of()), tag());
         assertThat(account.objects(topology)).isZero();
     }
 
     @Test
-    void nodes_reach_each_other_and_outsiders_only_what_was_opened() throws Exception {
+    void allows_swarm_traffic_among_hosts_and_only_configured_ports_from_outside() throws Exception {
         create(Map.of(
                 "engine_from",
                 Values.texts(List.of("10.1.2.3/8")),
@@ -77,7 +77,7 @@ class AwsGroupsTest {
     }
 
     @Test
-    void rules_follow_their_settings_and_those_added_by_hand_stay() throws Exception {
+    void updates_rules_to_match_settings_and_keeps_manually_added_rules() throws Exception {
         create(Map.of());
         String own = new Ec2SecurityGroups(new Ec2Region(account.plain(), Account.REGION, Ec2Region.STATE_CHANGE, Ec2Region.CONSISTENCY))
                 .of(tag())
@@ -109,7 +109,7 @@ class AwsGroupsTest {
     }
 
     @Test
-    void groups_that_are_there_are_used_and_never_edited() throws Exception {
+    void uses_existing_groups_without_modifying_them() throws Exception {
         String vpc = account.plain().describeVpcs().vpcs().getFirst().vpcId();
         String group = account.plain()
                 .createSecurityGroup(
@@ -129,7 +129,7 @@ class AwsGroupsTest {
     }
 
     @Test
-    void a_private_host_is_reached_through_its_jump() throws Exception {
+    void reaches_a_private_host_through_its_jump_host() throws Exception {
         Found host = create(Map.of("public_address", Values.bool(false), "jump", GATE));
 
         assertThat(host.endpoint()).hasValueSatisfying(endpoint -> {
@@ -138,12 +138,12 @@ class AwsGroupsTest {
                     .isEqualTo(account.instances(topology).getFirst().privateIpAddress());
         });
         assertThat(ec2.act("RunInstances")).containsEntry("NetworkInterface.1.AssociatePublicIpAddress", "false");
-        // The gate comes from its private address, which ssh_from says nothing of.
+        // The jump host connects from its private address, which ssh_from does not cover.
         assertThat(rules()).contains("tcp 22-22 members", "tcp 22-22 198.51.100.7/32");
     }
 
     @Test
-    void a_jump_that_is_taken_out_lets_no_other_host_in_any_more() throws Exception {
+    void removing_the_jump_host_revokes_ssh_from_other_hosts() throws Exception {
         create(Map.of("jump", GATE));
         create(Map.of());
 
@@ -151,7 +151,7 @@ class AwsGroupsTest {
     }
 
     @Test
-    void a_host_that_was_never_whole_keeps_what_all_share_and_takes_it_along() throws Exception {
+    void keeps_the_shared_group_until_a_partly_created_host_is_destroyed() throws Exception {
         create(Map.of());
         Site behind = site(Map.of("jump", GATE));
         HostTag beta = new Sites(folder, topology, "lineage-1").tag("beta");

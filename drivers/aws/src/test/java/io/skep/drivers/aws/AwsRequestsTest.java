@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is asked of Amazon, word for word where its imitation would take anything. */
+/** Checks the exact requests sent to AWS in cases where the emulator would accept anything. */
 @Tag("lab")
 class AwsRequestsTest {
 
@@ -47,13 +47,13 @@ class AwsRequestsTest {
     }
 
     @AfterEach
-    void nothing_is_left() throws Exception {
+    void destroy_leaves_nothing_behind() throws Exception {
         account.driver().destroy(site(Map.of()), tag());
         assertThat(account.objects(topology)).isZero();
     }
 
     @Test
-    void a_host_is_made_by_five_acts_and_all_it_has_is_tagged_from_the_start() throws Exception {
+    void creates_a_host_in_five_requests_and_tags_all_resources_at_creation() throws Exception {
         create(Map.of("tags", Values.textEntries(Map.of("team", "shop"))));
 
         assertThat(ec2.actions())
@@ -81,7 +81,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void a_host_is_known_by_the_key_that_it_was_told_and_the_private_half_is_nowhere_else() throws Exception {
+    void trusts_the_generated_host_key_and_sends_its_private_key_only_in_user_data() throws Exception {
         Endpoint endpoint = create(Map.of()).endpoint().orElseThrow();
         String told =
                 new String(Base64.getDecoder().decode(ec2.act("RunInstances").get("UserData")), StandardCharsets.UTF_8);
@@ -95,7 +95,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void a_host_that_is_made_anew_has_another_client_token() throws Exception {
+    void a_recreated_host_uses_a_new_client_token() throws Exception {
         create(Map.of());
         account.driver().destroy(site(Map.of()), tag());
         create(Map.of());
@@ -108,7 +108,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void a_spot_host_with_a_disk_for_data_is_asked_for_as_it_is_written() throws Exception {
+    void requests_a_spot_instance_with_a_data_disk_as_configured() throws Exception {
         create(Map.of(
                 "spot", Values.bool(true),
                 "spot_price", Values.text("0.05"),
@@ -132,14 +132,14 @@ class AwsRequestsTest {
     }
 
     @Test
-    void an_instance_profile_that_is_not_there_is_told_in_amazons_words() {
+    void reports_the_aws_message_for_a_missing_instance_profile() {
         assertThatThrownBy(() -> create(Map.of("instance_profile", Values.text("shop"))))
                 .hasMessageContaining("Instance profile shop not found");
         assertThat(ec2.act("RunInstances")).containsEntry("IamInstanceProfile.Name", "shop");
     }
 
     @Test
-    void a_stopped_host_is_found_but_not_ready_and_is_started_by_create() throws Exception {
+    void a_stopped_host_is_not_ready_until_create_starts_it() throws Exception {
         Found host = create(Map.of());
         account.plain().stopInstances(request -> request.instanceIds(host.id()));
 
@@ -153,7 +153,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void a_tag_changed_by_hand_is_seen_and_put_back_and_others_tags_stay() throws Exception {
+    void detects_and_reverts_tag_drift_and_keeps_unmanaged_tags() throws Exception {
         Map<String, Value> tags = Map.of("tags", Values.textEntries(Map.of("team", "shop", "stage", "test")));
         Found host = create(tags);
         account.plain()
@@ -174,7 +174,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void a_host_whose_login_key_is_elsewhere_says_where_to_take_it_from() throws Exception {
+    void a_missing_ssh_key_error_names_the_key_and_the_next_step() throws Exception {
         create(Map.of());
         Ec2KeyPair.of(site(Map.of())).made().remove();
 
@@ -188,7 +188,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void hosts_of_every_region_are_listed_by_their_marks() throws Exception {
+    void lists_hosts_in_all_regions_by_their_tags() throws Exception {
         Found host = create(Map.of());
         Site nothingKnown = new Sites(folder, topology, "lineage-1").site(Map.of());
 
@@ -199,7 +199,7 @@ class AwsRequestsTest {
     }
 
     @Test
-    void the_endpoint_that_is_written_is_asked() throws Exception {
+    void uses_the_configured_endpoint() throws Exception {
         Map<String, Value> elsewhere = Map.of("endpoint", Values.text("http://elsewhere.invalid:7000"));
         create(elsewhere);
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The policy in docs/drivers/aws.md is the least with which everything works. */
+/** Checks that the IAM policy in docs/drivers/aws.md is sufficient and grants the least privilege. */
 @Tag("lab")
 class LeastPolicyTest {
 
@@ -32,7 +32,7 @@ class LeastPolicyTest {
     private final Account account = Account.ofThisTest();
 
     @Test
-    void the_policy_of_the_guide_allows_what_is_asked_in_the_life_of_a_host_and_no_more(@TempDir Path folder)
+    void the_documented_policy_allows_exactly_the_actions_of_a_host_lifecycle(@TempDir Path folder)
             throws Exception {
         Sites sites = new Sites(folder, topology, "lineage-1");
         HostTag tag = sites.tag("alpha");
@@ -53,7 +53,7 @@ class LeastPolicyTest {
                 .containsExactlyInAnyOrderElementsOf(allowed());
     }
 
-    /** The actions of all statements, each once. */
+    /** Returns the distinct actions of all statements in the policy. */
     private static List<String> allowed() throws IOException {
         String guide = Files.readString(Path.of("..", "..", "docs", "drivers", "aws.md"));
         int start = guide.indexOf(BEGINNING) + BEGINNING.length();

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Moto's imitation of EC2, with one image of Debian. It forgets client tokens, lets groups in use go and starts instances at once. */
+/**
+ * Runs Moto, an EC2 emulator, with one Debian image. Unlike AWS, Moto ignores client tokens, deletes groups that are in
+ * use, and starts instances immediately.
+ */
 final class MotoServer {
 
     private static @Nullable MotoServer shared;
@@ -22,7 +25,7 @@ final class MotoServer {
         this.port = port;
     }
 
-    /** One for all tests of this process; it ends with it. */
+    /** Returns the server that all tests in this process share. It stops when the process exits. */
     static synchronized MotoServer shared() throws IOException, InterruptedException {
         if (shared == null) {
             MotoServer started = start();
@@ -66,7 +69,7 @@ final class MotoServer {
                 Thread.sleep(200);
             }
         }
-        throw new IllegalStateException("Moto did not start; to see why and how to get it, type: bin/moto.sh " + port);
+        throw new IllegalStateException("Moto did not start. Run `bin/moto.sh " + port + "` to see why and how to install it.");
     }
 
     private static int freePort() throws IOException {

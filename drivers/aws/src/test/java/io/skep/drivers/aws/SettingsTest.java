@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Settings are read and judged without Amazon. */
+/** Tests parsing and validation of the settings, which need no AWS access. */
 class SettingsTest {
 
     private static List<String> problems(Map<String, ? extends Value> more) {
@@ -24,7 +24,7 @@ class SettingsTest {
     }
 
     @Test
-    void a_host_that_nobody_could_log_in_to_is_refused_with_what_to_write() {
+    void rejects_a_host_without_ssh_access_and_suggests_a_fix() {
         assertThat(new AwsDriver().problems(Entries.of(Map.of("region", Values.text("eu-central-1")))))
                 .singleElement()
                 .asString()
@@ -41,14 +41,14 @@ class SettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ssh_from, 300.1.1.1/8, no range of addresses",
-        "engine_from, 10.0.0.0/33, no range of addresses",
-        "open_ports, 70000, no port",
-        "open_ports, 80/icmp, no port",
+        "ssh_from, 300.1.1.1/8, not a valid CIDR range",
+        "engine_from, 10.0.0.0/33, not a valid CIDR range",
+        "open_ports, 70000, not a valid port",
+        "open_ports, 80/icmp, not a valid port",
         "zones, us-east-1a, not in the region eu-central-1",
         "security_groups, sg-1, ssh_from has no effect",
     })
-    void a_wrong_element_of_a_list_is_named(String setting, String element, String expected) {
+    void reports_an_invalid_list_element(String setting, String element, String expected) {
         assertThat(problems(Map.of(setting, Values.texts(List.of(element)))))
                 .singleElement()
                 .asString()
@@ -61,14 +61,14 @@ class SettingsTest {
         "reached_by, public, ''",
         "disk_key, alias/shop, ''",
     })
-    void what_needs_another_setting_says_so(String setting, String text, String expected) {
+    void reports_a_setting_that_requires_another(String setting, String text, String expected) {
         List<String> found = problems(Map.of(setting, Values.text(text)));
         assertThat(String.join("", found)).contains(expected);
         assertThat(found).hasSize(expected.isEmpty() ? 0 : 1);
     }
 
     @Test
-    void a_jump_is_a_host_or_a_machine_and_not_both() {
+    void jump_requires_exactly_one_of_host_and_address() {
         Entries both = Entries.of(Map.of("host", Values.text("gate"), "address", Values.text("10.0.0.1")));
         assertThat(problems(Map.of("jump", both))).hasSize(1);
         assertThat(problems(Map.of("jump", Entries.of(Map.of("port", Values.number(22))))))
@@ -78,7 +78,7 @@ class SettingsTest {
     }
 
     @Test
-    void disks_are_whole_gibibytes_and_tags_of_skep_are_its_own() {
+    void rejects_fractional_disk_sizes_and_reserved_tags() {
         assertThat(problems(Map.of("disk_size", Values.number(1_500_000_000L)))).hasSize(1);
         assertThat(problems(Map.of("disk_size", Values.number(20L << 30)))).isEmpty();
         assertThat(problems(Map.of("tags", Values.textEntries(Map.of("Name", "x", "team", "y")))))
@@ -86,7 +86,7 @@ class SettingsTest {
     }
 
     @Test
-    void hosts_with_numbers_go_round_the_zones_in_turn() {
+    void assigns_numbered_hosts_to_zones_round_robin() {
         List<String> zones = List.of("a", "b", "c");
         assertThat(List.of("manager-1", "manager-2", "manager-3", "manager-4"))
                 .extracting(host -> ZoneSpread.zoneOf(host, zones))
@@ -103,7 +103,7 @@ class SettingsTest {
         "0.0.0.0/0, 0.0.0.0/0",
         "2001:db8::1/32, 2001:db8:0:0:0:0:0:0/32",
     })
-    void ranges_are_kept_as_amazon_keeps_them(String written, String kept) {
+    void normalizes_cidr_ranges_as_aws_does(String written, String kept) {
         assertThat(Cidr.parseBlockOrAddress(written)).map(Cidr::toString).contains(kept);
     }
 }

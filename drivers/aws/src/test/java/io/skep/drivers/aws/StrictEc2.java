@@ -27,12 +27,13 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 
 /**
- * The way to an imitation of EC2: sends what is meant for any region there, honours client tokens and keeps groups that others let in as
- * Amazon does, remembers what was asked, and can kill the process, lose an answer or refuse a request.
+ * An HTTP client that redirects requests for any region to the EC2 emulator. Like AWS, it honors client tokens and
+ * refuses to delete a group that another group refers to. It records requests, and can simulate a killed process, a
+ * lost response or an error.
  */
 final class StrictEc2 implements SdkHttpClient {
 
-    /** What happens to the next request of an action. */
+    /** A fault to inject into the next request for an action. */
     private record Fault(String action, String code) {}
 
     private record Answer(int status, String body) {}
@@ -40,10 +41,10 @@ final class StrictEc2 implements SdkHttpClient {
     private record Used(Map<String, String> request, Answer answer) {}
 
     /**
-     * What Amazon knows, whoever asks.
+     * The server-side state that all clients share.
      *
-     * @param tokens what became of each client token
-     * @param letIn for each security group the others whose members it lets in
+     * @param tokens the request and response for each client token
+     * @param letIn for each security group, the other groups that its rules refer to
      */
     private record Memory(Map<String, Used> tokens, Map<String, Set<String>> letIn) {}
 
@@ -52,13 +53,13 @@ final class StrictEc2 implements SdkHttpClient {
     private static final String PAGED = "paged";
     private static final int NEVER = 0;
 
-    /** Everything asked that changes something, in its order. */
+    /** The parameters of all mutating requests, in order. */
     final List<Map<String, String>> acts = new CopyOnWriteArrayList<>();
 
-    /** Every action that was asked for, looks too. */
+    /** The names of all requested actions, including reads. */
     final Set<String> everything = ConcurrentHashMap.newKeySet();
 
-    /** Whom requests were meant for. */
+    /** The original destinations of the requests. */
     final Set<String> hosts = ConcurrentHashMap.newKeySet();
 
     private final SdkHttpClient way = UrlConnectionHttpClient.create();
@@ -81,27 +82,27 @@ final class StrictEc2 implements SdkHttpClient {
         this(server, new Memory(new ConcurrentHashMap<>(), new ConcurrentHashMap<>()), NEVER, NEVER);
     }
 
-    /** The same EC2 for a process that dies after some acts. */
+    /** Returns a client for the same EC2 that simulates a kill after the given number of mutations. */
     StrictEc2 dyingAfter(int acts) {
         return new StrictEc2(server, memory, acts, NEVER);
     }
 
-    /** The same EC2 for a process that does not hear what became of one act, by its number from 1. */
+    /** Returns a client for the same EC2 that loses the response to one mutation, counted from 1. */
     StrictEc2 losingAnswer(int act) {
         return new StrictEc2(server, memory, NEVER, act);
     }
 
-    /** The next request of an action finds nothing yet. */
+    /** Makes the next request for an action return an empty result. */
     void hide(String action) {
         faults.add(new Fault(action, HIDDEN));
     }
 
-    /** The next request of an action is so slow that its sender gives up; it still {@link #arrive arrives}. */
+    /** Makes the next request for an action time out. It still reaches the server when {@link #arrive} is called. */
     void delay(String action) {
         faults.add(new Fault(action, LATE));
     }
 
-    /** What was delayed is acted upon; how many requests these were. */
+    /** Delivers the delayed requests and returns their number. */
     int arrive() throws IOException {
         for (HttpExecuteRequest request : underWay) {
             answer(request);
@@ -109,7 +110,7 @@ final class StrictEc2 implements SdkHttpClient {
         return underWay.size();
     }
 
-    /** The next answer to an action is an empty page with a token for more, as filters make them. */
+    /** Makes the next response to an action an empty page with a continuation token, as filters can cause. */
     void page(String action) {
         faults.add(new Fault(action, PAGED));
     }
@@ -194,7 +195,7 @@ final class StrictEc2 implements SdkHttpClient {
         return used.request().equals(asked) ? used.answer() : error("IdempotentParameterMismatch");
     }
 
-    /** A group stays while a rule of another one lets its members in. */
+    /** Sends the request, but refuses to delete a group that a rule of another group refers to. */
     private Answer keepingGroups(HttpExecuteRequest request, Map<String, String> asked) throws IOException {
         String action = asked.getOrDefault("Action", "");
         String group = asked.getOrDefault("GroupId", "");
@@ -219,7 +220,7 @@ final class StrictEc2 implements SdkHttpClient {
     }
 
     private Answer send(HttpExecuteRequest request) throws IOException {
-        // The imitation does not know the token that was made here.
+        // The emulator does not know the page token that this class made up.
         byte[] form = form(request).replace("&NextToken=" + PAGED, "").getBytes(StandardCharsets.UTF_8);
         SdkHttpRequest there = request.httpRequest().toBuilder()
                 .putHeader("Content-Length", Integer.toString(form.length))

@@ -16,10 +16,13 @@ import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plans, checks and help of topologies without hosts at Amazon must not load its SDK, which takes half a second. */
+/**
+ * Checks that plan, validation and help do not load the AWS SDK for topologies without AWS hosts. Loading it takes half
+ * a second.
+ */
 class WithoutSdkTest {
 
-    /** Sees what the driver is compiled to and skep itself, but nothing of Amazon's. */
+    /** Loads the driver's classes and skep's own, but hides the AWS SDK. */
     private static final class NoSdk extends URLClassLoader {
         private final ClassLoader skep;
 
@@ -38,7 +41,7 @@ class WithoutSdkTest {
     }
 
     @Test
-    void the_driver_tells_all_about_its_settings_without_amazons_sdk(@TempDir Path folder) throws IOException {
+    void describes_and_validates_settings_without_the_aws_sdk(@TempDir Path folder) throws IOException {
         URL classes = AwsDriver.class.getProtectionDomain().getCodeSource().getLocation();
         try (NoSdk loader = new NoSdk(new URL[] {classes}, AwsDriver.class.getClassLoader())) {
             Driver driver = ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What is wrong with settings that fit the schema, told before anything is asked of Google. */
+/** Checks settings that already match the schema, before any request is sent to Google Cloud. */
 final class GoogleSettingsValidator {
 
     private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
@@ -36,66 +36,63 @@ final class GoogleSettingsValidator {
 
     private void place() {
         if (!written("zone") && !written("zones")) {
-            problems.add("Say where it runs: zone = \"europe-west1-b\", or zones = [...] to spread hosts.");
+            problems.add("A zone is required. Set zone = \"europe-west1-b\", or zones = [...] to spread hosts across zones.");
         }
         if (written("zone") && written("zones")) {
-            problems.add("zone and zones exclude each other: one fixes where it runs, the other spreads hosts.");
+            problems.add("zone and zones are mutually exclusive. Use zone for a fixed zone, or zones to spread hosts.");
         }
         if (written("image") && written("image_family")) {
-            problems.add("image and image_family exclude each other: one names an image, the other takes the newest.");
+            problems.add("image and image_family are mutually exclusive. Use image for a specific image," + " or image_family for the newest in a family.");
         }
     }
 
     private void network() {
         if (written("subnetwork") && !written("network")) {
-            problems.add("subnetwork needs its network too, because firewall rules are made there: network = \"...\".");
+            problems.add("subnetwork requires network, because skep creates firewall rules there. Set network = \"...\".");
         }
     }
 
     private void ways() {
         boolean firewall = Values.boolOf(settings, "firewall").orElse(true);
         if (firewall && !written("ssh_from") && !written("via")) {
-            problems.add("Say who may connect by SSH: ssh_from = [\"203.0.113.7/32\"] with your own address"
-                    + " (\"0.0.0.0/0\" is everybody), or firewall = false where the network has rules already.");
+            problems.add("No address is allowed to connect by SSH. Set ssh_from = [\"203.0.113.7/32\"] with your own address" + " (\"0.0.0.0/0\" allows everyone), or firewall = false if the network already has rules.");
         }
         for (String openings : List.of("ssh_from", "engine_from", "open_ports")) {
             if (!firewall && written(openings)) {
-                problems.add(openings + " is a firewall rule, and firewall = false makes none.");
+                problems.add(openings + " requires a firewall rule, but skep creates none with firewall = false.");
             }
         }
         for (String ranges : List.of("ssh_from", "engine_from")) {
             for (String range : Values.textsOf(settings, ranges)) {
                 if (Cidr.parseIpv4(range).isEmpty()) {
-                    problems.add(ranges + ": \"" + range + "\" is not an IPv4 range; one looks like 203.0.113.0/24.");
+                    problems.add(ranges + ": \"" + range + "\" is not an IPv4 range. Use a value such as 203.0.113.0/24.");
                 }
             }
         }
         for (String port : Values.textsOf(settings, "open_ports")) {
             if (!FirewallPorts.FORM.matcher(port).matches()) {
-                problems.add("open_ports: \"" + port + "\" is not a port; one looks like 80 or 8000-8010/udp.");
+                problems.add("open_ports: \"" + port + "\" is not a valid port. Use a value such as 80 or 8000-8010/udp.");
             }
         }
         if (Values.boolOf(settings, "private_only").orElse(false) && written("external_address")) {
-            problems.add("private_only hosts have no external_address.");
+            problems.add("external_address cannot be set on a private_only host.");
         }
     }
 
     private void texts() {
         Values.textOf(settings, "user")
                 .filter(user -> !USER.matcher(user).matches() || user.equals("root"))
-                .ifPresent(user -> problems.add("user: \"" + user + "\" cannot log in to Google's images; take one of"
-                        + " lower case letters and digits that is not root."));
+                .ifPresent(user -> problems.add("user: \"" + user + "\" cannot log in to Google's images. Use a name other than root" + " that consists of lowercase letters and digits."));
         Values.textMapOf(settings, "labels").forEach((label, value) -> {
             if (!LABEL.matcher(label).matches() || !LABEL_VALUE.matcher(value).matches()) {
-                problems.add("labels: " + label + " = \"" + value + "\": Google's labels have at most 63 lower case"
-                        + " letters, digits, _ and -, and their names begin with a letter.");
+                problems.add("labels: " + label + " = \"" + value + "\" is invalid. Label keys and values may have at most 63" + " lowercase letters, digits, underscores and hyphens. Keys must start with a letter.");
             } else if (label.startsWith(GoogleLabels.PREFIX)) {
-                problems.add("labels: " + label + " is one by which skep finds its hosts.");
+                problems.add("labels: " + label + " is reserved. skep uses such labels to find its hosts.");
             }
         });
         for (String key : Values.entriesOf(settings, "metadata").entries().keySet()) {
             if (OWN_METADATA.contains(key) || key.startsWith(GoogleLabels.PREFIX)) {
-                problems.add("metadata: " + key + " is skep's own; startup-script-url and user-data are free.");
+                problems.add("metadata: " + key + " is reserved for skep. You can use startup-script-url and user-data.");
             }
         }
     }
