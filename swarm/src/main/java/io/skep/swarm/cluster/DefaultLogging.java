@@ -14,12 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How services log that do not say it: the block {@code log} of the swarm's block, which has the attributes of a service's. Engines take
- * defaults for tasks and keep nothing of them, so each of these services is given it as its own.
+ * The default logging settings for services: the {@code log} block inside the {@code swarm} block, which has the same
+ * attributes as a service's. The engine accepts task defaults but does not store them, so skep copies the block into
+ * each service that has none.
  */
 public final class DefaultLogging {
 
-    /** The name of the block, here and in services. */
+    /** The name of the block, both in the {@code swarm} block and in services. */
     static final String BLOCK = "log";
 
     static final Schema SCHEMA = Schema.of(
@@ -28,7 +29,7 @@ public final class DefaultLogging {
 
     private DefaultLogging() {}
 
-    /** Puts it into the services that are without. */
+    /** Copies the swarm's {@code log} block into every service that has none. */
     public static void complete(Map<Address, Resource> resources) {
         Entries log = Optional.ofNullable(resources.get(Cluster.ADDRESS))
                 .map(swarm -> Values.entriesOf(swarm.spec(), BLOCK))

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends a swarm that was begun on a host which never became a recorded node. Where every node has left already, or the host
- * is gone or in another swarm, there is nothing to do.
+ * Dissolves a swarm that was initialized on a host that never became a node in the state. Does nothing if every node
+ * has already left, or if the host is gone or belongs to another swarm.
  */
 public record DissolveSwarm(Address address) implements Step {
 
@@ -32,13 +32,13 @@ public record DissolveSwarm(Address address) implements Step {
 
     @Override
     public String title() {
-        return "End the swarm";
+        return "Dissolve the swarm";
     }
 
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         end(world);
-        // A swarm that is begun after this one must not be looked for under its id.
+        // Clear the outputs, so that a swarm initialized later is not looked up by this swarm's ID.
         return Entries.of(Map.of(
                 Cluster.ID, Value.NOTHING, Cluster.CA_DIGEST, Value.NOTHING, Cluster.FIRST_MANAGER, Value.NOTHING));
     }
@@ -72,8 +72,7 @@ public record DissolveSwarm(Address address) implements Step {
         int services = engine.list(ApiPath.to("/services")).size();
         if (nodes > 1 || services > 0) {
             throw new RemoteException(
-                    "Refused to end the swarm on " + ObjectNames.shown(host) + ": it still has " + nodes + " nodes and "
-                            + services + " services. Remove them first (docker node rm, docker service rm)",
+                    "Cannot dissolve the swarm on " + ObjectNames.shown(host) + ": it still has " + nodes + " nodes and " + services + " services. Remove them first with `docker node rm` and `docker service rm`",
                     false);
         }
         engine.post(ApiPath.to("/swarm/leave").with("force", "true"));

@@ -18,11 +18,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Begins the swarm on its first manager, marked as ours.
+ * Initializes the swarm on its first manager and labels it as owned by this state.
  *
- * @param host where it begins
- * @param spec of the swarm
- * @param node the first manager's addresses, where its spec names any
+ * @param host the host to initialize the swarm on
+ * @param spec the spec of the swarm
+ * @param node the addresses from the first manager's spec, if it sets any
  */
 public record InitSwarm(Address address, Address host, Entries spec, Entries node) implements Step {
 
@@ -35,7 +35,7 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
 
     @Override
     public String title() {
-        return "Begin the swarm on " + ObjectNames.shown(host);
+        return "Initialize the swarm on " + ObjectNames.shown(host);
     }
 
     @Override
@@ -51,25 +51,24 @@ public record InitSwarm(Address address, Address host, Entries spec, Entries nod
         } else if (before.locked() && Cluster.id(world).isPresent()) {
             throw new RemoteException(Autolock.advice(host), false);
         } else if (!before.manager() && !before.state().equals(Membership.PENDING)) {
-            throw taken("is in a swarm already (" + before.state() + ") " + before.trouble());
+            throw taken("is already in a swarm (" + before.state() + ") " + before.trouble());
         }
         Membership membership = world.poll(
                 LIMIT,
-                ObjectNames.shown(host) + ": the swarm it began has no leader",
+                ObjectNames.shown(host) + ": the new swarm did not elect a leader",
                 () -> Optional.of(Membership.of(engine))
                         .filter(now -> now.manager() && !now.leaderless() && !SwarmCa.changing(now.cluster())));
         Optional<String> foreign =
                 OwnerLabels.foreign(membership.cluster().path("Spec").path("Labels"), world.ownership());
         if (foreign.isPresent()) {
-            throw taken("is in a swarm already and " + foreign.get());
+            throw taken("is already in a swarm, and " + foreign.get());
         }
         return Cluster.outputs(membership, host);
     }
 
     private RemoteException taken(String why) {
         return new RemoteException(
-                ObjectNames.shown(host) + " " + why.strip()
-                        + "; make it leave (docker swarm leave --force) or take it out of the topology",
+                ObjectNames.shown(host) + " " + why.strip() + ". Run `docker swarm leave --force` on the host, or remove the host from the topology",
                 false);
     }
 }

@@ -11,14 +11,17 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
-/** Whether the subnets that overlays are cut from are somewhere on a host's network already; they cannot be changed later. */
+/**
+ * Checks that the swarm's overlay address pools do not overlap a network that a host already routes to. The pools
+ * cannot be changed after the swarm is initialized.
+ */
 final class PoolRoutes {
 
     private static final Command ASK = Command.reading("ip", "-4", "route", "show");
 
     private PoolRoutes() {}
 
-    /** Fails where a pool of the spec overlaps a route of the host. */
+    /** Fails if an address pool in the spec overlaps one of the host's routes. */
     static void check(ReadContext window, Address host, Entries spec) throws RemoteException, InterruptedException {
         if (Values.textsOf(spec, "default_addr_pool").isEmpty()) {
             return;
@@ -31,9 +34,7 @@ final class PoolRoutes {
                 if (route.isPresent()
                         && Cidr.parseIpv4(pool).filter(route.get()::overlaps).isPresent()) {
                     throw new RemoteException(
-                            ObjectNames.shown(host) + ": default_addr_pool " + pool + " overlaps its route to " + to
-                                    + " (" + line.strip() + "): nodes would no longer reach what is there, and the"
-                                    + " pool cannot be changed once the swarm has begun. Choose another pool",
+                            ObjectNames.shown(host) + ": default_addr_pool " + pool + " overlaps the host's route to " + to + " (" + line.strip() + "). Nodes would no longer reach that network, and the pool cannot" + " be changed after the swarm is initialized. Choose another pool",
                             false);
                 }
             }

@@ -9,23 +9,26 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What the engine asks of a swarm's own root certificate, as far as it can be told without a clock. */
+/**
+ * Checks a user-supplied root certificate against those of the engine's requirements that do not depend on the current
+ * time.
+ */
 final class RootCertificate {
 
     private RootCertificate() {}
 
-    /** What is wrong with a text in PEM, as the end of a sentence; empty where nothing is. */
+    /** Returns the problem with a PEM text as the end of a sentence, or empty if the certificate is valid. */
     static Optional<String> trouble(String pem) {
         try {
             Collection<? extends Certificate> all = CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)));
             if (all.size() != 1) {
-                return Optional.of("must hold one certificate; it holds " + all.size() + ".");
+                return Optional.of("must contain exactly one certificate, but it contains " + all.size() + ".");
             }
             boolean authority = all.iterator().next() instanceof X509Certificate one && one.getBasicConstraints() >= 0;
-            return authority ? Optional.empty() : Optional.of("is not a certificate authority's (CA:TRUE).");
+            return authority ? Optional.empty() : Optional.of("is not a CA certificate (CA:TRUE).");
         } catch (CertificateException broken) {
-            return Optional.of("is no certificate in PEM.");
+            return Optional.of("is not a PEM-encoded certificate.");
         }
     }
 }

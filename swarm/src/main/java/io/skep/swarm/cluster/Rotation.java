@@ -11,8 +11,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is to be made anew as {@code rotate} asks. The swarm bears a label with the value each was last made anew for, written
- * by the same request that does so: however often a step is run, and wherever it was cut off, a value means one rotation.
+ * The credentials that the {@code rotate} block requires to be rotated. For each credential, a swarm label holds the
+ * value it was last rotated for, and the request that rotates it also writes that label. Each value therefore causes
+ * exactly one rotation, even if the step is repeated or interrupted.
  */
 record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
 
@@ -24,13 +25,16 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
     private static final List<String> NAMES = List.of(AUTHORITY, TOKENS, UNLOCK_KEY);
     private static final String LABEL = "io.skep.rotated.";
 
-    /** What a spec asks for that the swarm's labels do not tell of. */
+    /** Returns the rotations that the spec requests and that the swarm's labels do not show as done. */
     static Rotation due(Entries wanted, JsonNode labels) {
         return new Rotation(
                 due(AUTHORITY, wanted, labels), due(TOKENS, wanted, labels), due(UNLOCK_KEY, wanted, labels));
     }
 
-    /** Where the settings are sent, with what is made anew by being asked for. */
+    /**
+     * Returns the API path for updating the swarm, with the query parameters that rotate the join tokens and the unlock
+     * key if they are due.
+     */
     ApiPath route() {
         ApiPath route = ApiPath.to("/swarm/update");
         if (tokens) {
@@ -39,7 +43,7 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
         return unlockKey ? route.with("rotateManagerUnlockKey", "true") : route;
     }
 
-    /** Makes the labels say what a spec asks for. */
+    /** Sets the rotation labels to the values in the spec. */
     static void write(ObjectNode labels, Entries wanted) {
         for (String name : NAMES) {
             asked(wanted, name)
@@ -47,7 +51,10 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
         }
     }
 
-    /** What the labels tell; the certificate authority's only once every node has the new one. */
+    /**
+     * Returns the rotation values from the swarm's labels. The CA's value is included only after every node has the new
+     * root certificate.
+     */
     static ObservedValues seen(JsonNode cluster) {
         JsonNode labels = cluster.path("Spec").path("Labels");
         ObservedValues seeing = new ObservedValues();
@@ -59,7 +66,7 @@ record Rotation(boolean authority, boolean tokens, boolean unlockKey) {
         return seeing;
     }
 
-    /** The swarm's spec asks for another root certificate of its own making. */
+    /** Changes the swarm's spec so that the swarm generates a new root certificate. */
     static void renew(ObjectNode spec) {
         ObjectNode config = DocumentWriter.inner(spec, "CAConfig");
         config.put("ForceRotate", config.path("ForceRotate").asLong(0) + 1);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The block {@code swarm { ... }}, without a name. */
+/** The unnamed {@code swarm { ... }} block of a topology. */
 public final class SwarmBlock implements BlockType {
 
     @Override
@@ -40,14 +40,14 @@ public final class SwarmBlock implements BlockType {
                         item.body(),
                         (path, what) -> item.problems()
                                 .error(
-                                        "Wrong swarm",
-                                        "The block swarm: " + what,
+                                        "Invalid swarm block",
+                                        "In the swarm block: " + what,
                                         item.written().getOrDefault(path, item.place())))
                 .run();
         return List.of(resource(item.body(), item.needs(), item.place().toString()));
     }
 
-    /** The swarm of a topology that has nodes but says nothing of the swarm itself. */
+    /** Returns the default swarm resource for a topology that has nodes but no {@code swarm} block. */
     public static Resource implied() {
         return resource(Entries.NONE, new TreeSet<>(), "");
     }

@@ -20,14 +20,20 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The swarm's certificate authority: its own root certificate, those outside that sign for it, and the way to another one. */
+/**
+ * Reads and writes the swarm's certificate authority settings (a user-supplied root certificate and external CAs), and
+ * waits for root rotations to finish.
+ */
 final class SwarmCa {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private SwarmCa() {}
 
-    /** The blocks {@code ca} and {@code external_ca}; what the spec does not name stays. */
+    /**
+     * Writes the {@code ca} and {@code external_ca} blocks into the swarm's spec. Settings that the spec omits stay
+     * unchanged.
+     */
     static void write(ObjectNode document, Entries spec) {
         Entries own = Values.entriesOf(spec, "ca");
         if (!own.entries().isEmpty()) {
@@ -47,10 +53,11 @@ final class SwarmCa {
     }
 
     /**
-     * What a manager tells. The key is told by nobody: it is what was last asked for.
+     * Reads the CA settings that a manager reports. The API never returns the key, so the last applied key is used
+     * instead.
      *
-     * @param recorded what was last asked for
-     * @param wanted what is asked for now
+     * @param recorded the last applied spec
+     * @param wanted the desired spec
      */
     static void read(JsonNode cluster, Entries recorded, Entries wanted, ObservedValues seeing) {
         List<Entries> others = new ArrayList<>();
@@ -82,32 +89,31 @@ final class SwarmCa {
                         .put("key", Values.entriesOf(recorded, "ca").get("key")));
     }
 
-    /** Whether nodes are on their way from one root certificate to another. */
+    /** Returns whether the nodes are switching from one root certificate to another. */
     static boolean changing(JsonNode cluster) {
         return cluster.path("RootRotationInProgress").asBoolean(false);
     }
 
-    /** Waits until every node has the root certificate that the swarm is going to; what is recorded of it then. */
+    /** Waits until every node has the swarm's new root certificate, and returns the CA outputs to store. */
     static Entries settled(ApplyContext world) throws RemoteException, InterruptedException {
         List<String> down = new ArrayList<>();
         try {
             return world.poll(
                     LIMIT,
-                    "the nodes have not all got the swarm's new root certificate",
-                    () -> Managers.once(world, manager -> settled(manager, down)));
+                    "the swarm's new root certificate did not reach every node",
+                    () -> Managers.once(world, manager -> pollRotation(manager, down)));
         } catch (RemoteException late) {
             if (down.isEmpty()) {
                 throw late;
             }
             throw new RemoteException(
-                    late.getMessage() + ": " + String.join(", ", down) + " is down. Bring it back or take it out, and"
-                            + " apply again; until then old and new certificates are both trusted",
+                    late.getMessage() + ": " + String.join(", ", down) + " is down. Bring it back online or remove it," + " then run `skep apply` again. Until then, the swarm trusts both the old and the new certificate",
                     true,
                     late);
         }
     }
 
-    private static Optional<Entries> settled(EngineApi manager, List<String> down)
+    private static Optional<Entries> pollRotation(EngineApi manager, List<String> down)
             throws RemoteException, InterruptedException {
         Membership membership = Membership.ofManager(manager);
         if (!changing(membership.cluster())) {
@@ -123,7 +129,7 @@ final class SwarmCa {
     }
 
 
-    /** Whether two texts in PEM hold the same, however their lines are broken. */
+    /** Returns whether two PEM texts are equal, ignoring whitespace and line breaks. */
     private static boolean same(String one, String other) {
         return one.replaceAll("\\s", "").equals(other.replaceAll("\\s", ""));
     }

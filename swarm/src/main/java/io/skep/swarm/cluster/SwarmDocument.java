@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The spec of the swarm as the engine's documents say it, both ways; pure. */
+/** Converts between the swarm resource's spec and the Engine API's JSON documents. Has no side effects. */
 final class SwarmDocument {
 
     private static final String GONE = "gone";
@@ -27,7 +27,10 @@ final class SwarmDocument {
 
     private SwarmDocument() {}
 
-    /** Labels, settings and blocks of which a difference says that they are to go; settings with what holds again. */
+    /**
+     * Returns the labels, settings and blocks that the differences remove. Each removed setting is mapped to its
+     * default value.
+     */
     static Entries dropped(List<Difference> differences) {
         Entries dropped = OwnerLabels.dropped(differences);
         TreeSet<String> gone = new TreeSet<>();
@@ -45,7 +48,7 @@ final class SwarmDocument {
         return gone.isEmpty() ? dropped : dropped.with(GONE, Values.texts(List.copyOf(gone)));
     }
 
-    /** The body of {@code POST /swarm/init}. */
+    /** Returns the body of {@code POST /swarm/init}. */
     static ObjectNode init(Entries spec, NodeAddresses addresses, Ownership ownership) {
         ObjectNode document = addresses.document();
         new DocumentWriter(spec, document)
@@ -56,7 +59,7 @@ final class SwarmDocument {
         return document;
     }
 
-    /** Writes what we own into the swarm's spec; the rest stays. */
+    /** Writes the fields that skep manages into the swarm's spec and leaves the others unchanged. */
     static ObjectNode patch(ObjectNode current, Entries spec, Entries dropped, Ownership ownership) {
         boolean beginning = current.isEmpty();
         ObjectNode labels = DocumentWriter.inner(current, "Labels");
@@ -77,7 +80,7 @@ final class SwarmDocument {
         return current;
     }
 
-    /** What a manager tells of the swarm, named as in the spec. */
+    /** Returns the swarm settings that a manager reports, under their names in the spec. */
     static Entries seen(JsonNode cluster, RefreshTarget target) {
         JsonNode spec = cluster.path("Spec");
         Entries like = target.spec();
@@ -86,7 +89,8 @@ final class SwarmDocument {
         SwarmSetting.read(spec, like, seeing);
         SwarmCa.read(cluster, like, target.wanted().orElse(Entries.NONE), seeing);
         return seeing.block("rotate", Rotation.seen(cluster))
-                // The swarm does not keep them; how upgrades go is no state of anything, how services log is theirs.
+                // The swarm does not store these: the upgrade policy only affects plans, and logging is set on each
+                // service.
                 .put(UpgradePolicy.BLOCK, asked.get(UpgradePolicy.BLOCK))
                 .put(DefaultLogging.BLOCK, asked.get(DefaultLogging.BLOCK))
                 .put(Rotation.AFTER_JOIN, like.get(Rotation.AFTER_JOIN))

@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The settings of a live swarm as a topology would ask for them; pure. */
+/** Converts the settings of a running swarm into the {@code swarm} block of a topology. Has no side effects. */
 public final class SwarmImporter {
 
     private SwarmImporter() {}
 
-    /** What a manager says of its swarm. */
+    /** Returns the swarm resource for the settings that a manager reports. */
     public static AdoptedResource of(Membership manager) {
         RefreshTarget anything = new RefreshTarget(Cluster.ADDRESS, Optional.empty(), Optional.empty(), Entries.NONE);
         Entries seen = SwarmDocument.seen(manager.cluster(), anything).with("rotate", Value.NOTHING);

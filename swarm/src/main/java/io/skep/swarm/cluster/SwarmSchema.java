@@ -10,7 +10,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.plans.text.value.Values;
 import java.util.List;
 
-/** What may be written in the block {@code swarm}. */
+/** The schema of the {@code swarm} block. */
 final class SwarmSchema {
 
     private static final Type TEXT = new Type.Text();

@@ -16,12 +16,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A setting of the swarm that is one field of its spec, as the Engine API names them. Every version of the API that this
- * room speaks has all of them.
+ * A swarm setting that maps to a single field of the Engine API's swarm spec. Every API version that this module
+ * supports has all of these fields.
  *
- * @param part the object of the spec that holds it
- * @param field its name there
- * @param usual what the engine itself begins with; it holds again for what the topology no longer names
+ * @param part the name of the object in the spec that contains the field
+ * @param field the name of the field in that object
+ * @param usual the engine's default, which is restored when the topology no longer sets the attribute
  */
 record SwarmSetting(Attribute attribute, String part, String field, Value usual) {
 
@@ -79,7 +79,7 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
                     "AutoLockManagers",
                     Values.bool(false)));
 
-    /** Writes what a spec says into the swarm's spec. */
+    /** Writes the settings that {@code spec} sets into the Engine API's swarm spec. */
     static void write(ObjectNode document, Entries spec) {
         for (SwarmSetting each : ALL) {
             if (Values.textOf(spec, each.name()).isPresent()) {
@@ -88,7 +88,7 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
         }
     }
 
-    /** Reads them all from the swarm's spec. */
+    /** Reads all settings from the Engine API's swarm spec. */
     static ObservedValues read(JsonNode document, Entries like, ObservedValues seeing) {
         for (SwarmSetting each : ALL) {
             JsonNode node = document.path(each.part).path(each.field);
@@ -103,7 +103,7 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
         return seeing;
     }
 
-    /** The usual value of a setting; empty where there is none of this name. */
+    /** Returns the default value of a setting, or empty if no setting has this name. */
     static Optional<Value> usual(String name) {
         return ALL.stream()
                 .filter(each -> each.name().equals(name))
@@ -117,7 +117,7 @@ record SwarmSetting(Attribute attribute, String part, String field, Value usual)
 
     private void put(Entries spec, ObjectNode holder) {
         if (usual instanceof Value.Bool) {
-            // The engine tells of it where it is false, too.
+            // The engine reports this field even when it is false.
             holder.put(field, Values.boolOf(spec, name()).orElse(false));
         } else if (attribute.type().equals(TIME)) {
             new DocumentWriter(spec, holder).nanos(name(), field);

@@ -29,22 +29,26 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Kind {@code swarm}, of which there is one, {@code swarm.cluster}. Its creation is the beginning of a swarm on the first
- * wanted manager; a swarm ends when its last manager leaves, and its removal only sees to one that was left behind.
+ * The {@code swarm} resource type, whose only instance is {@code swarm.cluster}. Creating it initializes a swarm on the
+ * first desired manager. A swarm ends when its last manager leaves, so destroying the resource only cleans up a swarm
+ * that was left behind.
  */
 public final class SwarmType implements ResourceType {
 
-    /** Seen of a swarm after which a run was broken off before its first node, where that is not wanted any more. */
+    /**
+     * The observed attribute that marks an abandoned swarm: a run was interrupted before the swarm's first node was
+     * stored, and that node is no longer in the topology.
+     */
     private static final String ABANDONED = "abandoned";
 
     private final Map<String, Class<? extends Step>> operations;
 
-    /** The type with nothing beside what plans need. */
+    /** Creates the type with only the steps that plans need. */
     public SwarmType() {
         this(Map.of());
     }
 
-    /** The type with the steps of operations on the whole swarm, by name. */
+    /** Creates the type with additional steps, by name, for operations on the whole swarm. */
     public SwarmType(Map<String, Class<? extends Step>> operations) {
         this.operations = Map.copyOf(operations);
     }
@@ -54,7 +58,10 @@ public final class SwarmType implements ResourceType {
         return "swarm";
     }
 
-    /** It needs the engines of its managers, which are made anew one after the other; a lone one takes it along. */
+    /**
+     * Returns whether the swarm survives the replacement of its managers' engines. Engines are replaced one at a time,
+     * so the swarm is lost only if it has a single manager.
+     */
     @Override
     public boolean outlives(Set<Address> needs) {
         return needs.stream().filter(need -> need.kind().equals("engine")).count() > 1;
@@ -95,13 +102,20 @@ public final class SwarmType implements ResourceType {
                         .allMatch(kind -> window.outputs(kind).isEmpty());
     }
 
-    /** Nothing would hand an abandoned swarm on: like one that is not recorded it ends, unless others are in it, and another is begun. */
+    /**
+     * Returns whether the swarm was abandoned. No step would hand such a swarm over to another manager, so it is
+     * treated like one that is not in the state: it is dissolved, unless it has other members, and a new one is
+     * initialized.
+     */
     @Override
     public boolean unfinished(Entries seen) {
         return Values.boolOf(seen, ABANDONED).orElse(false);
     }
 
-    /** Nothing is recorded: a swarm that a broken-off run began is found by its labels on the hosts that are known. */
+    /**
+     * Searches the known hosts for a swarm with this state's labels. This finds a swarm that an interrupted run
+     * initialized but did not store.
+     */
     private static Observed lookAround(ReadContext window, RefreshTarget target) throws InterruptedException {
         Optional<String> silent = Optional.empty();
         for (Address host : window.outputs("host").keySet()) {
@@ -124,7 +138,10 @@ public final class SwarmType implements ResourceType {
                 : new Observed.Absent();
     }
 
-    /** A swarm is looked at after the engines of its managers; what was a manager may be wanted as a worker by now. */
+    /**
+     * Returns whether the host may have an engine. The swarm is refreshed only after the engines of its desired
+     * managers, and a previous manager may now be a worker in the topology.
+     */
     private static boolean mayHaveEngine(ReadContext window, Address host) {
         Address engine = host.as("engine");
         return window.seen(engine) instanceof Observed.Present
@@ -140,7 +157,7 @@ public final class SwarmType implements ResourceType {
                 Cluster.ID,
                 membership.clusterId());
         if (foreign.isPresent()) {
-            return new Observed.Foreign("the swarm that " + host + " manages is not ours: " + foreign.get());
+            return new Observed.Foreign("the swarm that " + host + " manages is not owned by this state: " + foreign.get());
         }
         Entries outputs = OwnerLabels.kept(target.outputs(), Cluster.outputs(membership, host));
         Optional<String> begunOn = Values.textOf(target.outputs(), Cluster.FIRST_MANAGER);
@@ -151,7 +168,7 @@ public final class SwarmType implements ResourceType {
                         : outputs);
     }
 
-    /** One that was begun by hand, known by its id, on a host that manages it. */
+    /** Imports a manually created swarm by its ID from any host that is one of its managers. */
     @Override
     public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         List<String> silent = new ArrayList<>();
@@ -178,12 +195,15 @@ public final class SwarmType implements ResourceType {
             case Change.Update(Address address, Entries _, Entries after, var differences) ->
                 List.of(new UpdateSwarm(address, after, SwarmDocument.dropped(differences)));
             case Change.Delete(Address address, Entries _, String _) -> List.of(new DissolveSwarm(address));
-            // Refused by the rule SwarmStays: a swarm is not made anew under running services.
+            // ForbidSwarmReplacement rejects a replacement: a swarm is never recreated while services run in it.
             case Change.Replace _, Change.Forget _, Change.NoOp _ -> List.of();
         };
     }
 
-    /** A swarm that a broken-off run began goes on; where its host is to be no node any more it ends, and another begins. */
+    /**
+     * Returns the steps that create the swarm. A swarm that an interrupted run initialized is kept. If its host is no
+     * longer meant to be a node, that swarm is dissolved and a new one is initialized.
+     */
     private static List<Step> created(Address address, Entries after, PlanContext planned) {
         Optional<Address> begun = Cluster.begunOn(planned);
         Optional<Address> stays = begun.filter(host -> planned.wanted("node").contains(host.as("node")));
@@ -194,13 +214,16 @@ public final class SwarmType implements ResourceType {
         }
         steps.add(new InitSwarm(address, first, after, nodeSpec(planned, first)));
         if (stays.isPresent()) {
-            // It was begun with what was wanted then.
+            // The interrupted run may have initialized it with different settings.
             steps.add(new UpdateSwarm(address, after, Entries.NONE));
         }
         return steps;
     }
 
-    /** The wanted manager with the smallest address; the swarm itself where none is wanted, which a rule refuses. */
+    /**
+     * Returns the host of the desired manager with the lowest address. If the topology has no manager, which a plan
+     * rule rejects, returns the swarm's own address.
+     */
     private static Address firstManager(PlanContext planned) {
         return planned.wanted("node").stream()
                 .filter(node -> planned.spec(node)

@@ -12,23 +12,23 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * What a schema cannot say of the block {@code swarm}: limits of the engine, and what does not go together.
+ * Validates what the schema of the {@code swarm} block cannot express: the engine's limits and conflicting settings.
  *
- * @param body the block
- * @param wrong is told a path in the block and a sentence
+ * @param body the body of the block
+ * @param errors receives the attribute path and the message of each error
  */
-record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
+record SwarmValidator(Entries body, BiConsumer<String, String> errors) {
 
     private static final long SHORTEST_NANOS = 3_600_000_000_000L;
     private static final long USUAL_SUBNET = 24;
     private static final String POOL = "default_addr_pool";
     private static final String SUBNET = "subnet_size";
 
-    /** Tells all that is wrong. */
+    /** Reports every error in the block. */
     void run() {
         Durations.nanos(body, "cert_expiry")
                 .filter(nanos -> nanos < SHORTEST_NANOS)
-                .ifPresent(_ -> wrong("cert_expiry", "cert_expiry must be at least 1h."));
+                .ifPresent(_ -> report("cert_expiry", "cert_expiry must be at least 1h."));
         within("data_path_port", 1024, 49_151);
         within(SUBNET, 1, 29);
         within("max_snapshots", 0, Integer.MAX_VALUE);
@@ -41,7 +41,7 @@ record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
         rotation();
         Values.longOf(Values.entriesOf(body, UpgradePolicy.BLOCK), "batch")
                 .filter(batch -> batch < 1 || batch > 10_000)
-                .ifPresent(batch -> wrong("upgrade.batch", "upgrade.batch is " + batch + "; it must be 1 to 10000."));
+                .ifPresent(batch -> report("upgrade.batch", "upgrade.batch must be between 1 and 10000, but it is " + batch + "."));
     }
 
     private void ticks() {
@@ -49,10 +49,9 @@ record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
         Values.longOf(body, "election_tick")
                 .or(() -> body.get("heartbeat_tick") instanceof Value.Nothing ? Optional.empty() : Optional.of(10L))
                 .filter(election -> election <= heartbeat)
-                .ifPresent(election -> wrong(
+                .ifPresent(election -> report(
                         "election_tick",
-                        "election_tick (" + election + ") must be more than heartbeat_tick (" + heartbeat
-                                + "), or managers would elect a leader between two of its signs of life."));
+                        "election_tick (" + election + ") must be greater than heartbeat_tick (" + heartbeat + "). Otherwise the managers would elect a new leader between two heartbeats."));
     }
 
     private void pools() {
@@ -61,17 +60,16 @@ record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
         for (String text : Values.textsOf(body, POOL)) {
             Optional<Cidr> range = Cidr.parseIpv4(text).filter(_ -> text.contains("/"));
             if (range.isEmpty()) {
-                wrong(POOL, "\"" + text + "\" in " + POOL + " is no IPv4 subnet such as 10.20.0.0/16.");
+                report(POOL, "\"" + text + "\" in " + POOL + " is not an IPv4 subnet such as 10.20.0.0/16.");
                 continue;
             }
             if (size < range.get().prefixLength()) {
-                wrong(
+                report(
                         body.get(SUBNET) instanceof Value.Nothing ? POOL : SUBNET,
-                        "subnets of size " + size + " do not fit into " + text + "; subnet_size must be "
-                                + range.get().prefixLength() + " to 29.");
+                        "subnets of size " + size + " do not fit into " + text + ". subnet_size must be between " + range.get().prefixLength() + " and 29.");
             }
             if (before.stream().anyMatch(range.get()::overlaps)) {
-                wrong(POOL, "\"" + text + "\" in " + POOL + " overlaps one before it.");
+                report(POOL, "\"" + text + "\" in " + POOL + " overlaps an earlier pool.");
             }
             before.add(range.get());
         }
@@ -80,23 +78,22 @@ record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
     private void authority() {
         Entries own = Values.entriesOf(body, "ca");
         if (own.get("key") instanceof Value.Text) {
-            wrong(
+            report(
                     "ca.key",
-                    "ca.key would stand in every plan and state in clear. Give it from a sensitive variable, or write"
-                            + " sensitive(file(\"...\")).");
+                    "ca.key would be stored in plain text in every plan and state. Set it from a sensitive variable, or use" + " sensitive(file(\"...\")).");
         }
         if (own.get("certificate") instanceof Value.Text(String pem)) {
-            RootCertificate.trouble(pem).ifPresent(trouble -> wrong("ca.certificate", "ca.certificate " + trouble));
+            RootCertificate.trouble(pem).ifPresent(trouble -> report("ca.certificate", "ca.certificate " + trouble));
         }
         boolean outside = !Values.itemsOf(body, "external_ca").isEmpty();
         if (!own.entries().isEmpty() && own.get("key") instanceof Value.Nothing && !outside) {
-            wrong("ca", "ca has no key: nobody could sign certificates. Give ca.key, or an external_ca.");
+            report("ca", "ca has no key, so the swarm could not sign certificates. Set ca.key, or add an external_ca block.");
         }
         for (Value each : Values.itemsOf(body, "external_ca")) {
             if (each instanceof Entries other
                     && other.get("url") instanceof Value.Text(String url)
                     && !url.startsWith("https://")) {
-                wrong("external_ca", "the url of an external_ca must begin with https://, not " + url + ".");
+                report("external_ca", "the url of an external_ca must start with https://, but it is " + url + ".");
             }
         }
     }
@@ -105,24 +102,23 @@ record SwarmValidator(Entries body, BiConsumer<String, String> wrong) {
         Entries rotate = Values.entriesOf(body, "rotate");
         if (!(rotate.get(Rotation.AUTHORITY) instanceof Value.Nothing)
                 && !Values.entriesOf(body, "ca").entries().isEmpty()) {
-            wrong("rotate.ca", "rotate.ca is for a swarm that makes its own root certificate; change ca instead.");
+            report("rotate.ca", "rotate.ca applies only to a swarm that generates its own root certificate. Change the ca block instead.");
         }
         if (!(rotate.get(Rotation.UNLOCK_KEY) instanceof Value.Nothing)
                 && !Values.boolOf(body, Autolock.SETTING).orElse(false)) {
-            wrong("rotate.unlock_key", "rotate.unlock_key needs autolock = true; without it there is no key.");
+            report("rotate.unlock_key", "rotate.unlock_key requires autolock = true. Without autolock, the swarm has no unlock key.");
         }
     }
 
     private void within(String name, long least, long most) {
         Values.longOf(body, name)
                 .filter(number -> number < least || number > most)
-                .ifPresent(number -> wrong(
+                .ifPresent(number -> report(
                         name,
-                        name + " is " + number + "; it must be "
-                                + (most == Integer.MAX_VALUE ? "at least " + least : least + " to " + most) + "."));
+                        name + " must be " + (most == Integer.MAX_VALUE ? "at least " + least : "between " + least + " and " + most) + ", but it is " + number + "."));
     }
 
-    private void wrong(String path, String what) {
-        wrong.accept(path, what);
+    private void report(String path, String what) {
+        errors.accept(path, what);
     }
 }

@@ -10,10 +10,10 @@ import io.skep.swarm.manager.Managers;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Changes the settings of the swarm; settings skep does not own stay. Makes anew what is to be rotated, and waits until every node has
- * a new root certificate.
+ * Updates the swarm's settings and leaves those that skep does not manage unchanged. Performs any rotations that are
+ * due, and waits until every node has the new root certificate.
  *
- * @param dropped labels and blocks to take away, and settings that are the engine's usual ones again
+ * @param dropped the labels and blocks to remove, and the settings to reset to the engine's defaults
  */
 public record UpdateSwarm(Address address, Entries spec, Entries dropped) implements Step {
 
@@ -26,7 +26,7 @@ public record UpdateSwarm(Address address, Entries spec, Entries dropped) implem
 
     @Override
     public String title() {
-        return "Change the swarm's settings";
+        return "Update the swarm's settings";
     }
 
     @Override

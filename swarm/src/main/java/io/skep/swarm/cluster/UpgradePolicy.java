@@ -12,26 +12,30 @@ import io.skep.swarm.manager.Cluster;
 import java.util.List;
 
 /**
- * How engines of another version go through a swarm: the block {@code upgrade} of the swarm's block. What is left out is as if it were written
- * with its default.
+ * How engine upgrades roll through a swarm: the {@code upgrade} block inside the {@code swarm} block. Omitted
+ * attributes take their defaults.
  *
- * @param batch how many workers at once
- * @param canary hosts that go first, one after the other, by their names or addresses
- * @param surge for which services more tasks are started before those of a node are stopped: one of the words below
- * @param observe how long each node is watched before the next, {@code 10s}; empty for not at all
+ * @param batch the number of workers to upgrade at once
+ * @param canary the names or addresses of the hosts to upgrade first, one at a time
+ * @param surge which services start extra tasks before a node's tasks are stopped: {@link #START_FIRST}, {@link #ALL}
+ *     or {@link #NONE}
+ * @param observe how long to watch each node before moving to the next, such as {@code 10s}; empty to skip watching
  */
 public record UpgradePolicy(long batch, List<String> canary, String surge, String observe) {
 
     /** The name of the block. */
     static final String BLOCK = "upgrade";
 
-    /** More tasks only for services whose own updates start the new one first: who writes that says that one more may run. */
+    /**
+     * Starts extra tasks only for services with the update order {@code start-first}, which already allow an extra task
+     * to run.
+     */
     public static final String START_FIRST = "start-first";
 
-    /** More tasks for every replicated service. */
+    /** Starts extra tasks for every replicated service. */
     public static final String ALL = "all";
 
-    /** No service has more tasks than it asks for. */
+    /** Starts no extra tasks. */
     public static final String NONE = "none";
 
     static final Schema SCHEMA = Schema.of(
@@ -55,12 +59,12 @@ public record UpgradePolicy(long batch, List<String> canary, String surge, Strin
         canary = List.copyOf(canary);
     }
 
-    /** As the swarm that is planned wants it. */
+    /** Returns the policy of the swarm being planned. */
     public static UpgradePolicy of(PlanContext planned) {
         return of(planned.spec(Cluster.ADDRESS).orElse(Entries.NONE));
     }
 
-    /** As a swarm's spec wants it. */
+    /** Returns the policy in a swarm's spec. */
     public static UpgradePolicy of(Entries swarm) {
         Entries block = Values.entriesOf(swarm, BLOCK);
         return new UpgradePolicy(

@@ -1,4 +1,7 @@
-/** The swarm itself: its beginning on the first manager, its settings, and the way to a manager that answers. */
+/**
+ * The {@code swarm} resource: its schema and validation, initialization on the first manager, settings, certificate
+ * authority and credential rotation.
+ */
 @NullMarked
 package io.skep.swarm.cluster;
 

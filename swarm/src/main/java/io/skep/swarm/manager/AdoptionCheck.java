@@ -14,23 +14,26 @@ import io.skep.swarm.document.OwnerLabels;
 import io.skep.swarm.engineapi.EngineReader;
 import java.util.Optional;
 
-/** Taking up what is in the swarm already: a swarm keeps names, so it must bear the one that its address gives. */
+/**
+ * Checks for importing or moving an object that already exists in the swarm. Swarm objects cannot be renamed, so the
+ * object must have the name that its resource address implies.
+ */
 public final class AdoptionCheck {
 
     private AdoptionCheck() {}
 
-    /** Finds the id of the object of a name. */
+    /** Looks up an object's ID by its name. */
     @FunctionalInterface
     public interface Ids {
-        /** The id; empty where there is no such object. */
+        /** Returns the ID, or empty if no object has this name. */
         Optional<String> of(EngineReader manager, String name) throws RemoteException, InterruptedException;
     }
 
     /**
-     * What a type's own look finds once the id is recorded.
+     * Finds the object and refreshes it through its resource type, as if its ID were already in the state.
      *
-     * @param typed the id or the name that the user typed
-     * @param output the output that holds the id
+     * @param typed the ID or name that the user gave
+     * @param output the name of the output that holds the ID
      */
     public static Observed of(ResourceType type, ReadContext window, RefreshTarget target, String typed, String output, Ids ids)
             throws InterruptedException {
@@ -44,7 +47,7 @@ public final class AdoptionCheck {
                     if (id.isEmpty()) {
                         yield new Observed.Absent();
                     } else if (!typed.equals(name) && !typed.equals(id.get())) {
-                        yield new Observed.Foreign("what is called " + name + " in the swarm has the id " + id.get());
+                        yield new Observed.Foreign("the object named " + name + " in the swarm has the ID " + id.get());
                     }
                     Entries outputs = Entries.NONE
                             .with(output, Values.text(id.get()))
@@ -57,10 +60,13 @@ public final class AdoptionCheck {
         };
     }
 
-    /** Why something cannot go on under another address: its name in the swarm comes from it. */
+    /**
+     * Returns why a resource cannot move to another address, or empty if it can. Its name in the swarm is derived from
+     * its address.
+     */
     public static Optional<String> bound(Address from, Address to) {
         return ObjectNames.docker(from).equals(ObjectNames.docker(to))
                 ? Optional.empty()
-                : Optional.of("its name in the swarm is " + ObjectNames.docker(from) + " and cannot be changed");
+                : Optional.of("its name in the swarm is " + ObjectNames.docker(from) + ", and swarm objects cannot be renamed");
     }
 }

@@ -10,16 +10,20 @@ import io.skep.plans.text.value.Values;
 import io.skep.swarm.document.ObjectNames;
 import java.util.Optional;
 
-/** The address under which a node tells the others to reach it. The engine takes IP addresses and interfaces, no names. */
+/**
+ * Determines the address that a node advertises to other nodes. The engine accepts IP addresses and interface names,
+ * but not host names.
+ */
 public final class AdvertiseAddress {
 
     private AdvertiseAddress() {}
 
     /**
-     * {@code advertise_addr} of the node's spec (an address, an interface or a subnet of the host), else the host's address
-     * among the others, else the one it is reached by; a name is looked up on the host itself.
+     * Returns the address to advertise. Uses {@code advertise_addr} from the node's spec (an address, an interface or a
+     * subnet of the host) if it is set, then the host's private address, then the address that skep connects to. A host
+     * name is resolved on the host itself.
      *
-     * @param asked the spec, without later values
+     * @param asked the node's spec, with all values known
      */
     public static String of(ReadContext window, Address host, Entries asked) throws RemoteException, InterruptedException {
         Optional<String> named = Values.textOf(asked, NodeAddresses.ADVERTISE);
@@ -30,11 +34,11 @@ public final class AdvertiseAddress {
         }
         String address = reached(window, host)
                 .orElseThrow(() -> new RemoteException(
-                        ObjectNames.shown(host) + ": its address is not known; set advertise_addr", false));
+                        ObjectNames.shown(host) + ": the host's address is unknown. Set advertise_addr", false));
         return numeric(address) ? address : lookedUp(window, host, address);
     }
 
-    /** The host's address among the others, else the one it is reached by. */
+    /** Returns the host's private address if it has one, otherwise the address that skep connects to. */
     static Optional<String> reached(ReadContext window, Address host) {
         Entries facts = window.outputs(host);
         return Values.textOf(facts, "private_address")
@@ -52,8 +56,7 @@ public final class AdvertiseAddress {
         String[] words = found.out().strip().split("\\s+", 2);
         if (!found.ok() || !numeric(words[0]) || words[0].isEmpty() || words[0].startsWith("127.")) {
             throw new RemoteException(
-                    ObjectNames.shown(host) + ": its own name " + name
-                            + " does not lead to an address that other nodes can reach; set swarm { advertise_addr = \"...\" }",
+                    ObjectNames.shown(host) + ": the host name " + name + " does not resolve to an address that other nodes can reach. Set swarm { advertise_addr = \"...\" }",
                     false);
         }
         return words[0];

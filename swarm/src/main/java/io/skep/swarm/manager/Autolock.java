@@ -12,31 +12,37 @@ import io.skep.swarm.engineapi.ApiPath;
 import java.util.Optional;
 
 /**
- * Whether managers that start again wait for the swarm's unlock key, and where that key comes from. Asked by plans and by the acts around a restart.
- * A key goes into the body of one request, and nowhere else.
+ * Determines whether restarted managers need the swarm's unlock key, and obtains that key. Used during planning and by
+ * the steps around a restart. A key is only ever sent in the body of a single request.
  */
 public final class Autolock {
 
-    /** The setting of the swarm. */
+    /** The name of the attribute in the {@code swarm} block. */
     public static final String SETTING = "autolock";
 
-    /** The variable of the environment in which somebody gives the copy of the key that they kept. */
+    /** The environment variable in which the user supplies a saved copy of the unlock key. */
     public static final String VARIABLE = "SKEP_UNLOCK_KEY";
 
     private Autolock() {}
 
-    /** Whether it is on while a plan changes engines: as it was seen, for the swarm's own settings change after those. */
+    /**
+     * Returns whether autolock is enabled while the plan changes engines. Uses the observed value, because the swarm's
+     * settings are updated after the engines.
+     */
     public static boolean isOn(PlanContext planned) {
         return planned.seen(Cluster.ADDRESS) instanceof Observed.Present(Entries values, Entries _)
                 && Values.boolOf(values, SETTING).orElse(false);
     }
 
-    /** The same where no manager answered the look: the acts for it do nothing where it is off. */
+    /**
+     * Returns whether autolock is enabled, or might be because no manager responded during the refresh. The unlock
+     * steps do nothing if it is disabled.
+     */
     public static boolean mayBeOn(PlanContext planned) {
         return isOn(planned) || planned.seen(Cluster.ADDRESS) instanceof Observed.Unreachable;
     }
 
-    /** Whether it is on in the swarm that a manager speaks for. */
+    /** Returns whether a manager reports that autolock is enabled in its swarm. */
     public static boolean isOn(Membership manager) {
         return manager.cluster()
                 .path("Spec")
@@ -45,21 +51,23 @@ public final class Autolock {
                 .asBoolean(false);
     }
 
-    /** The key as a manager tells it; empty where none is needed. Fails where no manager answers in time. */
+    /**
+     * Fetches the unlock key from a manager. Returns an empty string if no key is needed, and fails if no manager
+     * responds in time.
+     */
     public static String key(ApplyContext world) throws RemoteException, InterruptedException {
         return Managers.act(world, manager -> manager.object(ApiPath.to("/swarm/unlockkey")))
                 .path("UnlockKey")
                 .asString("");
     }
 
-    /** The copy that somebody gave, which need not be the newest. */
+    /** Returns the key that the user supplied, which may be outdated. */
     public static Optional<String> kept(ApplyContext world) {
         return world.secret(VARIABLE);
     }
 
-    /** What to do about a locked manager that no other can unlock, as a sentence without its full stop. */
+    /** Returns the message for a locked manager that no other manager can unlock, without a final period. */
     public static String advice(Address host) {
-        return ObjectNames.shown(host) + " is locked: put the key that docker swarm unlock-key told into " + VARIABLE
-                + " and type skep swarm unlock";
+        return ObjectNames.shown(host) + " is locked. Set " + VARIABLE + " to the key from `docker swarm unlock-key` and run `skep swarm unlock`";
     }
 }

@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The one swarm of a topology: its address, its outputs, the digest of its certificate authority. */
+/**
+ * The resource address and the outputs of a topology's only swarm, including the digest of its certificate authority.
+ */
 public final class Cluster {
 
     /** The only address of kind {@code swarm}. */
@@ -30,36 +32,39 @@ public final class Cluster {
 
     private Cluster() {}
 
-    /** The recorded id of the swarm. */
+    /** Returns the swarm's ID from the state. */
     public static Optional<String> id(ReadContext window) {
         return Values.textOf(window.outputs(ADDRESS), ID);
     }
 
-    /** The recorded digest of the swarm's certificate authority. */
+    /** Returns the digest of the swarm's certificate authority from the state. */
     public static Optional<String> caDigest(ReadContext window) {
         return Values.textOf(window.outputs(ADDRESS), CA_DIGEST);
     }
 
-    /** The host on which the swarm that was seen began. */
+    /** Returns the host on which the observed swarm was initialized. */
     public static Optional<Address> begunOn(PlanContext planned) {
         return planned.seen(ADDRESS) instanceof Observed.Present(Entries _, Entries outputs)
                 ? Values.textOf(outputs, FIRST_MANAGER).map(Address::parse)
                 : Optional.empty();
     }
 
-    /** What is recorded of a swarm that a manager on {@code host} speaks for. */
+    /** Returns the outputs to store for the swarm that the manager on {@code host} reports. */
     public static Entries outputs(Membership membership, Address host) {
         return authority(membership)
                 .with(ID, Values.text(membership.clusterId()))
                 .with(FIRST_MANAGER, Values.text(host.toString()));
     }
 
-    /** What is recorded of its certificate authority. */
+    /** Returns the outputs to store for the swarm's certificate authority. */
     public static Entries authority(Membership membership) {
         return Entries.NONE.with(CA_DIGEST, Values.text(digest(rootCertificate(membership.cluster()))));
     }
 
-    /** The digest of a trust root as join tokens carry it: SHA-256 over the PEM text in base 36, 50 letters. */
+    /**
+     * Returns the digest of a trust root as it appears in join tokens: the SHA-256 of the PEM text in base 36, padded
+     * to 50 characters.
+     */
     public static String digest(String trustRoot) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(trustRoot.getBytes(StandardCharsets.UTF_8));

@@ -8,14 +8,17 @@ import io.skep.swarm.document.DocumentWriter;
 import io.skep.swarm.engineapi.EngineJson;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A swarm that is begun anew from what one manager still has of it. */
+/**
+ * Builds the request that forces a new cluster from the Raft data of one surviving manager, like {@code docker swarm
+ * init --force-new-cluster}.
+ */
 public final class ForcedCluster {
 
     private ForcedCluster() {}
 
     /**
-     * The body of {@code POST /swarm/init} for it. What is fixed when a swarm begins is sent again, as the engine would take its own
-     * settings instead; of the rest it keeps what it has.
+     * Returns the body of {@code POST /swarm/init}. The settings that are fixed at initialization are sent again,
+     * because the engine would otherwise reset them to its defaults. The engine keeps all other settings.
      */
     public static ObjectNode document(ApplyContext world, Address host, Entries spec, Entries node)
             throws RemoteException, InterruptedException {
@@ -30,7 +33,7 @@ public final class ForcedCluster {
         return document;
     }
 
-    /** Of a swarm's recorded spec, only what such a request needs. */
+    /** Returns the part of the swarm's stored spec that the request needs. */
     public static Entries fixed(Entries spec) {
         return Entries.NONE
                 .with("default_addr_pool", spec.get("default_addr_pool"))
@@ -38,12 +41,12 @@ public final class ForcedCluster {
                 .with("data_path_port", spec.get("data_path_port"));
     }
 
-    /** Of a node's spec, only the addresses. */
+    /** Returns only the address attributes of a node's spec. */
     public static Entries addresses(Entries nodeSpec) {
         return NodeAddresses.asked(nodeSpec);
     }
 
-    /** What is recorded of the swarm once it goes on. */
+    /** Returns the outputs to store for the recovered swarm. */
     public static Entries outputs(Membership membership, Address host) {
         return Cluster.outputs(membership, host);
     }

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The addresses that a host has, as {@code ip addr} tells them.
+ * The IP addresses of a host, as reported by {@code ip addr}.
  *
- * @param host for messages
- * @param all by their order; empty where the host does not tell
+ * @param host the host's name, for messages
+ * @param all the addresses in the order reported; empty if the host cannot list them
  */
 record HostAddresses(String host, List<On> all) {
 
@@ -27,9 +27,12 @@ record HostAddresses(String host, List<On> all) {
             Pattern.compile("^\\d+:\\s+([^\\s@]+)\\S*\\s+inet6?\\s+([^\\s/]+)(?:/\\d+)?\\s.*$");
     private static final Pattern WITH_PORT = Pattern.compile("^(.*[^:]):(\\d{1,5})$");
 
-    /** An address on an interface. */
+    /** An IP address and the network interface that has it. */
     record On(String device, String address) {
-        /** The engine's bridges have the same addresses on every host, and lie within wide private subnets. */
+        /**
+         * Returns whether the interface is one of Docker's bridges. These have the same addresses on every host and
+         * fall within large private subnets.
+         */
         boolean enginesOwn() {
             return device.matches("docker0|docker_gwbridge|br-[0-9a-f]{12}");
         }
@@ -39,7 +42,7 @@ record HostAddresses(String host, List<On> all) {
         all = List.copyOf(all);
     }
 
-    /** Asks a host. */
+    /** Reads the addresses from the host. */
     static HostAddresses of(ReadContext window, Address host) throws RemoteException, InterruptedException {
         CommandResult output = window.look(host).look(ASK);
         List<On> all = new ArrayList<>();
@@ -52,7 +55,7 @@ record HostAddresses(String host, List<On> all) {
         return new HostAddresses(ObjectNames.shown(host), all);
     }
 
-    /** Loopback and link-local addresses are nobody else's business. */
+    /** Returns whether other hosts could reach the address, which excludes loopback and link-local addresses. */
     private static boolean reachable(String address) {
         return !address.startsWith("127.") && !address.equals("::1") && !address.startsWith("fe80:");
     }
@@ -61,12 +64,12 @@ record HostAddresses(String host, List<On> all) {
         return all.stream().anyMatch(each -> each.address().equals(address));
     }
 
-    /** Whether a text is an address already, not an interface or a subnet. */
+    /** Returns whether the text is an IP address rather than an interface name or a subnet. */
     static boolean literal(String text) {
         return !text.contains("/") && (text.matches("[0-9.]+") || text.indexOf(':') != text.lastIndexOf(':'));
     }
 
-    /** The address that an address, an interface's name or a subnet in CIDR notation means. */
+    /** Resolves an IP address, an interface name or a subnet in CIDR notation to an address of the host. */
     String chosen(String attribute, String text) throws RemoteException {
         if (literal(text)) {
             return text;
@@ -82,18 +85,15 @@ record HostAddresses(String host, List<On> all) {
                 .map(On::address)
                 .findFirst();
         if (found.isEmpty() && all.isEmpty() && subnet.isEmpty()) {
-            // The host has no way to tell; the engine knows its interfaces, too.
+            // The host cannot list its addresses. Pass the interface name on, since the engine can resolve it.
             return text;
         }
         return found.orElseThrow(() -> new RemoteException(
-                host + ": " + attribute + " = \"" + text + "\" leads to no address there; it has "
-                        + all.stream()
-                                .map(each -> each.address() + " (" + each.device() + ")")
-                                .collect(Collectors.joining(", ")),
+                host + ": " + attribute + " = \"" + text + "\" does not match any address of the host. Its addresses are: " + all.stream().map(each -> each.address() + " (" + each.device() + ")").collect(Collectors.joining(", ")),
                 false));
     }
 
-    /** The same with the port that is written after it, else that of the swarm. */
+    /** Resolves the text like {@link #chosen} and appends the port that follows it, or the default swarm port. */
     String withPort(String attribute, String text) throws RemoteException {
         Matcher matcher = WITH_PORT.matcher(text);
         boolean port = matcher.matches() && (text.startsWith("[") || !literal(text));

@@ -6,12 +6,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The host that somebody typed the name of: by its address, or by its label where no other host has that. */
+/** Finds the host that the user named, by its address or by its label if the label is unique. */
 public final class HostLookup {
 
     private HostLookup() {}
 
-    /** The one that is meant; empty where none is, and a {@link UserError} where it could be several. */
+    /**
+     * Returns the matching host, or empty if none matches.
+     *
+     * @throws UserError if several hosts match
+     */
     public static Optional<Address> among(Collection<Address> hosts, String name) {
         List<Address> found = hosts.stream()
                 .filter(each -> each.toString().equals(name) || each.toString().equals("host." + name))
@@ -20,7 +24,7 @@ public final class HostLookup {
             found = hosts.stream().filter(each -> each.label().equals(name)).toList();
         }
         if (found.size() > 1) {
-            throw new UserError(name + " may be any of " + found + ". Type its address: '" + found.getFirst() + "'");
+            throw new UserError(name + " is ambiguous: it matches " + found + ". Use the full address, such as '" + found.getFirst() + "'");
         }
         return found.stream().findFirst();
     }

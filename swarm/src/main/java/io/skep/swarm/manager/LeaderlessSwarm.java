@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A swarm whose managers hear of no leader, as the hosts tell of it.
+ * A swarm whose managers report that they have no leader.
  *
- * @param answering the hosts that take themselves for managers
- * @param others the other hosts that are recorded as managers, and what is with them
+ * @param answering the hosts that respond and consider themselves managers
+ * @param others the other hosts that are managers in the state, each with the reason it is unavailable
  */
 public record LeaderlessSwarm(SortedSet<Address> answering, SortedMap<Address, String> others) {
     public LeaderlessSwarm {
@@ -22,34 +22,28 @@ public record LeaderlessSwarm(SortedSet<Address> answering, SortedMap<Address, S
         others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
     }
 
-    /** How many managers are recorded. */
+    /** Returns the number of managers in the state. */
     public int managers() {
         return answering.size() + others.size();
     }
 
-    /** How many of them are a majority. */
+    /** Returns the number of managers needed for a quorum. */
     public int majority() {
         return managers() / 2 + 1;
     }
 
-    /** Whether those that answer are no majority, so that they cannot choose a leader however long one waits. */
+    /** Returns whether too few managers respond for a quorum, so that waiting will not produce a leader. */
     public boolean lost() {
         return answering.size() < majority();
     }
 
-    /** What is wrong and what to type next, in words that go on a sentence. */
+    /** Describes the problem and what to do next, starting in lowercase and without a final period. */
     public String words() {
         String there = names(answering);
         if (!lost()) {
-            return "the swarm has no leader at the moment, though " + answering.size() + " of its " + managers()
-                    + " managers answer (" + there + "): they may be choosing one. Try again; if it stays so, see that"
-                    + " they reach one another at port 2377";
+            return "the swarm currently has no leader, although " + answering.size() + " of its " + managers() + " managers respond (" + there + "). An election may be in progress, so try again. If the problem" + " persists, check that the managers can reach each other on port 2377";
         }
-        return "the swarm has lost its majority: of its " + managers() + " managers only " + answering.size()
-                + (answering.size() == 1 ? " answers (" : " answer (") + there + ") and " + majority()
-                + " are needed, so nothing can be changed ("
-                + String.join("; ", List.copyOf(others.values()))
-                + "). Bring one of the others back, or, where they are lost for good, type: skep swarm recover";
+        return "the swarm has lost quorum: only " + answering.size() + " of its " + managers() + " managers" + (answering.size() == 1 ? " responds (" : " respond (") + there + "), but " + majority() + " are needed to change anything (" + String.join("; ", List.copyOf(others.values())) + "). Bring another manager back online. If they are permanently lost, run: skep swarm recover";
     }
 
     private static String names(SortedSet<Address> hosts) {

@@ -9,23 +9,29 @@ import io.skep.swarm.document.ErrorText;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The last question to a host before it is made to leave a swarm. Once it has been passed over nothing would make it leave any more. */
+/**
+ * Reads a host's membership one last time before the host is made to leave a swarm. If the host is skipped at this
+ * point, no later step makes it leave.
+ */
 public final class LeaveCheck {
 
     private static final Duration RETURN = Duration.ofSeconds(90);
 
     private LeaveCheck() {}
 
-    /** What the host says of its place in a swarm. One that was running when the plan was made is waited for; empty, and told, where it stays silent. */
+    /**
+     * Returns the host's swarm membership, waiting for the host if it was running when the plan was created. If the
+     * host does not respond, prints a message and returns empty.
+     */
     public static Optional<Membership> membership(ApplyContext world, Address host) throws InterruptedException {
         Duration limit = expectedToAnswer(world, host) ? RETURN : Duration.ZERO;
         try {
             return Optional.of(world.poll(
                     limit,
-                    host.label() + ": it did not answer",
+                    host.label() + ": the host did not respond",
                     () -> Optional.of(Membership.of(HostEngines.look(world, host)))));
         } catch (RemoteException silent) {
-            world.say(host.label() + " does not answer and cannot be asked to leave: " + ErrorText.of(silent));
+            world.say(host.label() + " is unreachable, so skep cannot make it leave the swarm: " + ErrorText.of(silent));
             return Optional.empty();
         }
     }

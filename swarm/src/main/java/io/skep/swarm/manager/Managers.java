@@ -19,56 +19,65 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The way to a manager that answers: whichever of the known ones does. */
+/** Sends requests to the swarm through whichever known manager responds. */
 public final class Managers {
 
     private static final Duration NO_LEADER_LIMIT = Duration.ofSeconds(90);
 
     private Managers() {}
 
-    /** What came of the search for a manager. */
+    /** The result of searching for a manager. */
     public sealed interface Found {
 
-        /** One that answers for our swarm. */
+        /** A manager of this state's swarm responded. */
         record Reached(Address host, EngineReader engine, Membership membership) implements Found {}
 
-        /** Every known manager's engine says it is in no swarm, or its host is certainly not there; or none is known. */
+        /**
+         * The swarm does not exist: no manager is known, or every known manager either reports that it is in no swarm
+         * or is on a host that is certainly gone.
+         */
         record Gone() implements Found {}
 
         /**
-         * None answers for the swarm, and one cannot tell whether it is still there; {@code headless} where managers say that
-         * it is, without a leader.
+         * No manager can serve requests, and the swarm may still exist. {@code leaderless} is present if managers
+         * respond but have no leader.
          */
         record Silent(String why, Optional<LeaderlessSwarm> headless) implements Found {}
     }
 
-    /** A manager that is not recorded as one: nothing leads to it between the look at the one it followed and the look at itself. */
+    /**
+     * A manager that the state does not list as one. It is cached because nothing else points to it between the refresh
+     * of the manager it replaced and its own refresh.
+     */
     private record Successor(Address host) {}
 
-    /** Something done through a manager, safe to do again through another one. */
+    /** An operation performed through a manager. It must be safe to repeat through another manager. */
     public interface Act<T> {
         T on(EngineApi manager) throws RemoteException, InterruptedException;
     }
 
-    /** A look at something through a manager. */
+    /** Reads a resource through a manager. */
     public interface Look {
         Observed at(EngineReader manager) throws RemoteException, InterruptedException;
     }
 
     /**
-     * What is seen of something in the swarm; absent where there is no swarm, unreachable where no manager answers. The manager that answered
-     * the last look is asked at once: a search costs an engine more than most looks do, and waits for each silent manager.
+     * Reads a resource in the swarm. The result is absent if there is no swarm, and unreachable if no manager responds.
+     *
+     * <p>The manager that served the previous read is tried first, because a search costs an engine more than most
+     * reads and waits for every unresponsive manager.
      */
     public static Observed look(ReadContext window, Look look) throws InterruptedException {
         Optional<Found.Reached> last = window.hints().of(Found.Reached.class);
         if (last.isPresent()) {
             try {
-                // An engine that has stopped being a manager does not refuse to look for a network: it finds none.
+                // Trust only a present result: a demoted manager does not reject a network query, it just finds
+                // nothing.
                 if (look.at(last.get().engine()) instanceof Observed.Present present) {
                     return present;
                 }
             } catch (RemoteException _) {
-                // Where it was not this manager's failure, the look after the search meets it again and tells it.
+                // If this manager was not the cause, the read after the search hits the same error and reports it.
                 window.hints().drop(last.get());
             }
         }
@@ -86,7 +95,7 @@ public final class Managers {
         };
     }
 
-    /** Looks for a manager that answers, without waiting. */
+    /** Searches for a manager that responds, without retrying. */
     public static Found find(ReadContext window) throws InterruptedException {
         List<String> silent = new ArrayList<>();
         TreeSet<Address> leaderless = new TreeSet<>();
@@ -135,27 +144,27 @@ public final class Managers {
         }
         return silent.isEmpty()
                 ? new Found.Gone()
-                : new Found.Silent("no manager of the swarm answers: " + String.join("; ", silent), Optional.empty());
+                : new Found.Silent("no swarm manager responds: " + String.join("; ", silent), Optional.empty());
     }
 
     /**
-     * Does something through a manager; when one fails for the moment the next is tried, and when all do they are tried
-     * again for a while, as a swarm that elects a leader answers nobody.
+     * Runs an operation through a manager. After a retryable failure, tries the next manager. If all of them fail,
+     * retries for a while, because no manager serves requests during a leader election.
      */
     public static <T> T act(ApplyContext world, Act<T> act) throws RemoteException, InterruptedException {
         return world.poll(
-                NO_LEADER_LIMIT, "no manager of the swarm did what was asked", () -> Optional.of(once(world, act)));
+                NO_LEADER_LIMIT, "no swarm manager completed the request", () -> Optional.of(once(world, act)));
     }
 
-    /** Does something through the first manager that can do it, without asking any of them twice. */
+    /** Runs an operation through the first manager that can complete it, trying each manager at most once. */
     public static <T> T once(ApplyContext world, Act<T> act) throws RemoteException, InterruptedException {
-        RemoteException last = new RemoteException("the swarm has no manager that skep knows of", false);
+        RemoteException last = new RemoteException("skep does not know of any manager of the swarm", false);
         for (Address host : hosts(world)) {
             EngineReader engine;
             try {
                 engine = reached(world, host);
             } catch (RemoteException unreached) {
-                // Whatever it was, the next one is asked, and later this one again.
+                // Treat every failure as retryable: try the next manager now, and this one again later.
                 last = new RemoteException(ErrorText.of(unreached), true, unreached);
                 continue;
             }
@@ -171,7 +180,7 @@ public final class Managers {
         throw last;
     }
 
-    // Looking first is quick to fail, where connecting would wait for a host that may never boot again.
+    // Reading first fails fast, whereas connecting would wait for a host that may never boot again.
     private static EngineReader reached(ApplyContext world, Address host) throws RemoteException, InterruptedException {
         EngineReader engine = HostEngines.look(world, host);
         Optional<String> why = unfit(world, host, Membership.of(engine));
@@ -181,14 +190,20 @@ public final class Managers {
         return engine;
     }
 
-    /** During an apply, a host that was absent may exist by now. One that is stopped and about to be destroyed will never answer again. */
+    /**
+     * Returns whether the host is certainly gone. During an apply, a host that was absent may exist by now, but a
+     * stopped host that is about to be destroyed will never respond again.
+     */
     private static boolean isGone(ReadContext window, Address host) {
         return window instanceof ApplyContext
                 ? window.seen(host).stopped() && window.unwanted(host)
                 : window.seen(host) instanceof Observed.Absent;
     }
 
-    /** Hosts that may be managers: those recorded as such, and the one the swarm began on or was restored on. */
+    /**
+     * Returns the hosts that may be managers: the managers in the state, and the host on which the swarm was
+     * initialized or restored.
+     */
     static NavigableSet<Address> hosts(ReadContext window) {
         return hosts(window, recorded(window));
     }
@@ -199,7 +214,7 @@ public final class Managers {
         return hosts;
     }
 
-    /** The nodes that one who was demoted takes for managers: they may have been promoted by hand. */
+    /** Returns the hosts that a demoted manager considers to be managers. They may have been promoted manually. */
     private static List<Address> successors(ReadContext window, Membership demoted) {
         return demoted.manager()
                 ? List.of()
@@ -215,7 +230,10 @@ public final class Managers {
         return hosts;
     }
 
-    /** The host the swarm was restored on, of which no node is recorded yet: it may answer; where it does not, it says nothing of the swarm. */
+    /**
+     * Returns the host on which the swarm was restored, if its node is not in the state yet. It may serve requests, but
+     * its failure to respond proves nothing about the swarm.
+     */
     private static Optional<Address> spare(ReadContext window) {
         return begunOn(window)
                 .filter(host -> window.outputs(host.as("node")).entries().isEmpty())
@@ -232,14 +250,13 @@ public final class Managers {
             return Optional.of(Autolock.advice(host));
         } else if (!membership.manager()) {
             String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-            return Optional.of(ObjectNames.shown(host) + " is no manager now (" + membership.state() + ")" + trouble);
+            return Optional.of(ObjectNames.shown(host) + " is not currently a manager (" + membership.state() + ")" + trouble);
         }
         if (membership.leaderless()) {
-            return Optional.of(ObjectNames.shown(host) + " hears of no leader");
+            return Optional.of(ObjectNames.shown(host) + " reports no swarm leader");
         }
         return Cluster.id(window)
                 .filter(id -> !id.equals(membership.clusterId()))
-                .map(id -> ObjectNames.shown(host) + " is a manager of another swarm (" + membership.clusterId() + ", not "
-                        + id + ")");
+                .map(id -> ObjectNames.shown(host) + " is a manager of a different swarm (" + membership.clusterId() + ", expected " + id + ")");
     }
 }

@@ -8,16 +8,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * What an engine says of its own place in a swarm ({@code /info}).
+ * An engine's own view of its swarm membership, from {@code /info}.
  *
- * @param state {@code inactive pending active error locked}
- * @param nodeId empty where it is in no swarm
- * @param manager whether it answers for the whole swarm
- * @param clusterId known to managers only, else empty
- * @param trouble the engine's own words where something is wrong, else empty
- * @param managers addresses of the managers it last heard of, without ports
- * @param address what it tells the others to reach it by; empty where it is in no swarm
- * @param cluster what a manager tells of the swarm; holds no token
+ * @param state one of {@code inactive}, {@code pending}, {@code active}, {@code error} and {@code locked}
+ * @param nodeId the node ID; empty if the engine is in no swarm
+ * @param manager whether the engine serves the swarm's control API
+ * @param clusterId the swarm's ID; empty unless the engine is a manager
+ * @param trouble the engine's error message; empty if there is none
+ * @param managers the addresses of the managers that the engine last knew of, without ports
+ * @param address the advertised address; empty if the engine is in no swarm
+ * @param cluster the swarm information that a manager reports; contains no tokens
  */
 public record Membership(
         String state,
@@ -36,7 +36,7 @@ public record Membership(
     public static final String PENDING = "pending";
     public static final String LOCKED = "locked";
 
-    /** Asks an engine. */
+    /** Reads the membership from an engine. */
     public static Membership of(EngineReader engine) throws RemoteException, InterruptedException {
         JsonNode swarm = engine.info().path("Swarm");
         JsonNode cluster = swarm.path("Cluster");
@@ -56,18 +56,19 @@ public record Membership(
     }
 
     /**
-     * Asks an engine that spoke for the swarm a moment ago. Where it has been demoted since, or hears of no leader, it knows
-     * nothing of the swarm: that fails for the moment, and another manager can be asked.
+     * Reads the membership from an engine that was just acting as a manager. If it has since been demoted or lost its
+     * leader, it knows nothing about the swarm, and this method throws a retryable error so that another manager can be
+     * tried.
      */
     public static Membership ofManager(EngineReader engine) throws RemoteException, InterruptedException {
         Membership membership = of(engine);
         if (!membership.manager() || membership.leaderless()) {
-            throw new RemoteException(engine.host() + " does not speak for the swarm any more", true);
+            throw new RemoteException(engine.host() + " is no longer a working manager of the swarm", true);
         }
         return membership;
     }
 
-    /** The same host after it has left. */
+    /** Returns the membership of the same host after it has left the swarm. */
     public Membership left() {
         return new Membership(INACTIVE, "", false, "", "", List.of(), "", MissingNode.getInstance());
     }
@@ -80,22 +81,28 @@ public record Membership(
         return state.equals(INACTIVE);
     }
 
-    /** Whether a join has been begun that gave the host no place in any swarm: nothing can run in it. */
+    /**
+     * Returns whether a join was started but did not make the host a member of any swarm, so that no task can be
+     * running on it.
+     */
     public boolean brokenOff() {
         return nodeId.isEmpty() && (state.equals(PENDING) || state.equals("error"));
     }
 
-    /** Whether its engine started again in an autolocked swarm, and does nothing before it gets the key. */
+    /** Returns whether the engine restarted in an autolocked swarm and is waiting for the unlock key. */
     public boolean locked() {
         return state.equals(LOCKED);
     }
 
-    /** Whether it cannot tell which node it is: joining, locked or failed. */
+    /** Returns whether the engine cannot report its node ID because it is joining, locked or in an error state. */
     public boolean unaware() {
         return nodeId.isEmpty() && !inactive();
     }
 
-    /** Whether it takes itself for a manager and hears of no leader: such a one cannot tell which swarm it is in. */
+    /**
+     * Returns whether the engine considers itself a manager but has no leader. Such a manager cannot report which swarm
+     * it is in.
+     */
     public boolean leaderless() {
         return manager && clusterId.isEmpty();
     }

@@ -8,22 +8,23 @@ import io.skep.plans.text.value.Values;
 import java.util.Optional;
 
 /**
- * A node whose host has another address by now than the one it tells the others, which cannot be changed while it is a
- * member. The host says so itself; where it does not tell its addresses nothing is claimed.
+ * Detects a node whose host no longer has the address that the node advertises. That address cannot be changed while
+ * the node is a member. The check relies on the host's own list of addresses, and reports no change if the host cannot
+ * list them.
  */
 public final class MovedAddress {
 
     private MovedAddress() {}
 
     /**
-     * Whether a member is one.
+     * Returns whether the member's address has changed.
      *
-     * @param nodeSpec as it joined
+     * @param nodeSpec the spec with which the node joined
      */
     public static boolean is(ReadContext window, Address host, Membership own, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         String told = own.address();
-        // A lone manager goes on as it is, and could not leave and join again.
+        // A sole manager keeps working as it is, and could not leave and rejoin anyway.
         boolean alone = own.manager() && own.managers().size() <= 1;
         if (!own.active() || told.isEmpty() || alone) {
             return false;

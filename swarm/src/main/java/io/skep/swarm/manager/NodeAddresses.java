@@ -11,11 +11,11 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The addresses that a host takes when it begins a swarm or joins one; they are fixed from then on.
+ * The addresses with which a host initializes or joins a swarm. They cannot be changed afterward.
  *
- * @param listen where it listens for managers, with a port
- * @param advertise what it tells the others
- * @param dataPath where the traffic of overlays goes; empty for the same as {@code advertise}
+ * @param listen the address and port on which the node listens for manager traffic
+ * @param advertise the address advertised to other nodes
+ * @param dataPath the address for overlay traffic; empty to use {@code advertise}
  */
 public record NodeAddresses(String listen, String advertise, Optional<String> dataPath) {
 
@@ -25,13 +25,16 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
 
     private static final String EVERYWHERE = "0.0.0.0:2377";
 
-    /** As a node's spec asks for them, made addresses on the host itself. */
+    /** Resolves the addresses in a node's spec against the host's interfaces. */
     public static NodeAddresses of(ApplyContext world, Address host, Entries nodeSpec)
             throws RemoteException, InterruptedException {
         return find(world, host, world.resolve(nodeSpec));
     }
 
-    /** The same for a spec whose values are known. Fails for good where the host has no such address. */
+    /**
+     * Resolves the addresses in a spec whose values are all known. Throws a non-retryable error if the host has no
+     * matching address.
+     */
     public static NodeAddresses find(ReadContext world, Address host, Entries asked)
             throws RemoteException, InterruptedException {
         Optional<String> listen = Values.textOf(asked, LISTEN);
@@ -47,7 +50,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 dataPath.isEmpty() ? dataPath : Optional.of(own.chosen(DATA_PATH, dataPath.get())));
     }
 
-    /** Only these of a node's spec. */
+    /** Returns only the address attributes of a node's spec. */
     public static Entries asked(Entries nodeSpec) {
         return Entries.NONE
                 .with(LISTEN, nodeSpec.get(LISTEN))
@@ -55,7 +58,7 @@ public record NodeAddresses(String listen, String advertise, Optional<String> da
                 .with(DATA_PATH, nodeSpec.get(DATA_PATH));
     }
 
-    /** The beginning of the body of a request to begin or join a swarm. */
+    /** Returns the address fields of a request to initialize or join a swarm. */
     public ObjectNode document() {
         ObjectNode document = EngineJson.object();
         document.put("ListenAddr", listen);

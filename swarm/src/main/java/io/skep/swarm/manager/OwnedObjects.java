@@ -10,15 +10,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The objects in a swarm that bear skep's marks. */
+/** Lists the objects in a swarm that have skep's ownership labels. */
 public final class OwnedObjects {
     private OwnedObjects() {}
 
     /**
-     * Those of a list, none where there is no swarm; a swarm whose managers do not answer is a failure, for it may hold some.
+     * Returns the owned objects of one kind, or an empty list if there is no swarm. Fails if no manager responds,
+     * because the swarm may contain some.
      *
-     * @param route lists all objects of one kind
-     * @param owned what one of them is in our marks
+     * @param route the API path that lists all objects of the kind
+     * @param owned maps an object to the resource that its labels identify, if any
      */
     public static List<OwnedResource> in(ReadContext window, ApiPath route, Function<ObjectNode, Optional<OwnedResource>> owned)
             throws RemoteException, InterruptedException {

@@ -13,21 +13,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A host that takes itself for a member of a swarm that ended, or that removed it, while it could not be reached: nothing else remembers, since
- * the record ended with the swarm. It may leave by force, for there is nothing to lose.
+ * Detects a host that still considers itself a member of a swarm that was dissolved, or that removed it, while the host
+ * was unreachable. The state no longer has any trace of that membership. Such a host can safely be forced to leave,
+ * because there is nothing to lose.
  */
 public final class StaleMember {
     private StaleMember() {}
 
     /**
-     * Whether a membership is one. Proved where every other manager the host knows of is a host of this topology, and each of these is in no
-     * swarm, in ours, or is certainly not there. Asked only of a member whom no manager of ours knows; false where it cannot be proved.
+     * Returns whether the membership is provably stale. That is the case if every other manager that the host knows of
+     * is a host of this topology, and each of them is in no swarm, is in this state's swarm, or is certainly gone. Call
+     * this only for a member that this state's managers do not know.
      *
-     * @param ours the id of our swarm; empty where there is none
+     * @param ours the ID of this state's swarm; empty if there is none
      */
     public static boolean is(ReadContext window, Membership membership, Optional<String> ours) throws InterruptedException {
         List<String> others = membership.managers().stream()
-                // It was one itself when it last heard of them, and is none now.
+                // The host may still list itself from when it was a manager.
                 .filter(address -> !address.equals(membership.address()))
                 .toList();
         if (membership.manager() || others.isEmpty()) {
@@ -54,7 +56,10 @@ public final class StaleMember {
         }
     }
 
-    /** Whether a host is in our swarm: it manages it, or the managers know it, as one that was demoted meanwhile. */
+    /**
+     * Returns whether a host is in this state's swarm: it is one of its managers, or the managers list it as a node,
+     * for example after a demotion.
+     */
     private static boolean in(ReadContext window, Membership membership, Optional<String> ours)
             throws RemoteException, InterruptedException {
         if (membership.manager()) {

@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The nodes of a live swarm as a topology would ask for them. Changes nothing. */
+/** Converts the nodes of a running swarm into topology blocks. Changes nothing. */
 public final class NodeImporter {
 
     private NodeImporter() {}
 
-    /** All that a manager knows. */
+    /** Returns all nodes that the manager knows. */
     public static List<ObjectNode> in(EngineReader manager) throws RemoteException, InterruptedException {
         return manager.list(ApiPath.to("/nodes"));
     }
@@ -33,12 +33,12 @@ public final class NodeImporter {
         return node.path("Description").path("Hostname").asString("");
     }
 
-    /** Where the managers reach it; empty where they do not say. */
+    /** Returns the address at which the managers reach the node, or an empty string if they report none. */
     public static String address(ObjectNode node) {
         return Values.textOf(NodeDocument.outputs(node), "address").orElse("");
     }
 
-    /** The block {@code swarm} of the host that is a node. */
+    /** Returns the node as the {@code swarm} block of its host. */
     public static AdoptedResource of(ObjectNode node, Address host) {
         Entries seen = new ObservedValues()
                 .text("role", node.path("Spec").path("Role"))
@@ -53,6 +53,6 @@ public final class NodeImporter {
                 id(node),
                 name.isEmpty()
                         ? List.of()
-                        : List.of("its name " + name + " has no word in the language; it stays as it is"));
+                        : List.of("the topology language cannot express its name " + name + ", which stays unchanged"));
     }
 }

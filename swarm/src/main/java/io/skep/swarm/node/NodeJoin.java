@@ -25,13 +25,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The acts that make a host a node, and what follows the first and the last join of a plan. Pure.
+ * Plans the steps that join a host to the swarm, and the steps that follow the first and the last join of a plan. Has
+ * no side effects.
  *
- * @param after the wanted spec
+ * @param after the desired spec
  */
 record NodeJoin(Address address, Entries after, PlanContext planned) {
 
-    /** Of a node that is not recorded, which may have been begun. */
+    /** Returns the steps for a node that is not in the state. An interrupted run may already have started its join. */
     List<Step> steps() {
         List<Step> steps = completed();
         steps.addAll(afterFirst());
@@ -54,7 +55,7 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
         return steps;
     }
 
-    /** Of a node whose former membership ends before. */
+    /** Returns the steps for a node that rejoins after its previous membership has ended. */
     List<Step> anew() {
         List<Step> steps = new ArrayList<>(joined());
         steps.addAll(afterLast());
@@ -73,7 +74,10 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
         return steps;
     }
 
-    /** Where the swarm is not recorded either, its managers were unlocked for that. */
+    /**
+     * Returns whether the node may need unlocking. If the swarm is not in the state either, its managers were already
+     * unlocked for the swarm's creation.
+     */
     private boolean mayBeLocked() {
         return Autolock.mayBeOn(planned)
                 && found().isPresent()
@@ -81,14 +85,14 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
                 && !(planned.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
-    /** Whether it is a node already, and is drained for its engine by this run or was by an earlier one. */
+    /** Returns whether the host is already a node that this run or an earlier one drains for an engine change. */
     private boolean isChecked() {
         return found().filter(outputs ->
                         EngineOutage.comes(planned, address) || PreDrainSnapshot.in(outputs).isPresent())
                 .isPresent();
     }
 
-    /** The outputs of the node that an earlier run made of the host; empty where there is none, or it does not stay. */
+    /** Returns the outputs of the node that an earlier run joined, or empty if there is none or it is not kept. */
     private Optional<Entries> found() {
         return planned.change(address) instanceof Change.Create create
                         && create.resumed()
@@ -97,7 +101,7 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
                 : Optional.empty();
     }
 
-    /** Whether a run that was broken off made it a manager, where it is now to be a worker. */
+    /** Returns whether an interrupted run joined the host as a manager, although it should now be a worker. */
     private boolean begunAsManager() {
         return !NodeType.manager(after)
                 && planned.seen(address) instanceof Observed.Present seen
@@ -105,11 +109,12 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
     }
 
     /**
-     * The first one that joins stands in for a manager that tells a former address, while that becomes one anew; only who goes on alone from a
-     * backup is such a manager.
+     * Returns the steps that follow the first join. The first node to join stands in for a manager that advertises a
+     * stale address while that manager is demoted and promoted again. Only a manager that was restored alone from a
+     * backup has such an address.
      */
     private List<Step> afterFirst() {
-        // What an earlier run broke off may have been this; it has nothing to do where it was not.
+        // An earlier run may have been interrupted during this step. If it was not, the step does nothing.
         boolean brokenOff = planned.begun(address) && planned.seen(address) instanceof Observed.Present;
         return brokenOff || (tellsFormerAddress() && firstToJoin().equals(Optional.of(address)))
                 ? List.of(new RenewAddresses(address))
@@ -124,7 +129,7 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
                 .isPresent();
     }
 
-    /** Managers come before workers. */
+    /** Returns the first node that the plan joins. Managers join before workers. */
     private Optional<Address> firstToJoin() {
         return planned.wanted("node").stream()
                 .filter(node -> planned.change(node) instanceof Change.Create)
@@ -133,7 +138,7 @@ record NodeJoin(Address address, Entries after, PlanContext planned) {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** The last one that joins makes the tokens anew, where the swarm's spec asks for it. */
+    /** Returns the step that rotates the join tokens if this node joins last and the swarm's spec requests it. */
     private List<Step> afterLast() {
         boolean asked = planned.spec(Cluster.ADDRESS)
                 .flatMap(swarm -> Values.boolOf(swarm, "rotate_after_join"))

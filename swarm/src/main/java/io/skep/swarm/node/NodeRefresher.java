@@ -24,12 +24,12 @@ import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Looks at a node from both sides: the entry that managers keep, and what the host itself says. */
+/** Refreshes a node from two sources: the managers' entry for it, and the host's own view of its membership. */
 final class NodeRefresher {
 
     private NodeRefresher() {}
 
-    /** What the host itself says: its membership, that it has none for certain, or nothing. */
+    /** The host's own view: it reported its membership, it certainly has no engine, or it did not respond. */
     private sealed interface Own {
         record Says(Membership membership) implements Own {}
 
@@ -64,17 +64,15 @@ final class NodeRefresher {
         if (entry.isEmpty()) {
             return removed(target, id, own);
         }
-        // Managers may still count it as ready for some seconds after its engine started again.
+        // The managers may still list it as ready for a few seconds after its engine restarted.
         boolean locked = own instanceof Own.Says(Membership membership) && membership.locked();
-        // Where autolock was turned off while it was away, the swarm has no key for it any more.
+        // If autolock was disabled while the node was down, the swarm no longer has a key for it.
         boolean opens = locked && Autolock.isOn(manager.membership());
         boolean unasked = target.wanted()
                 .filter(wanted -> !NodeDocument.mayBeLocked(wanted))
                 .isPresent();
         if (opens && unasked && !NodeDocument.mayBeLocked(target.spec())) {
-            return new Observed.Unreachable(ObjectNames.shown(target.address())
-                    + " is locked, as autolock was turned on by hand; write autolock = true in the block swarm, and apply"
-                    + " unlocks it");
+            return new Observed.Unreachable(ObjectNames.shown(target.address()) + " is locked because autolock was enabled outside skep. Set autolock = true in the swarm block" + " and run `skep apply` to unlock it");
         }
         boolean joined = locked ? opens : agrees(own, id, entry.get()) && !moved(window, target, own);
         return new Observed.Present(
@@ -83,7 +81,10 @@ final class NodeRefresher {
                         target.outputs(), entry.get(), PreDrainSnapshot.kept(target.outputs(), NodeDocument.outputs(entry.get()))));
     }
 
-    /** The managers have removed its entry. Where its host still takes itself for that node it has to leave before it can be another. */
+    /**
+     * Returns the observed state of a node whose entry the managers have removed. If its host still considers itself
+     * that node, it must leave before it can join again.
+     */
     private static Observed removed(RefreshTarget target, String id, Own own) {
         boolean left = own instanceof Own.Says(Membership membership)
                 && membership.nodeId().equals(id);
@@ -103,13 +104,13 @@ final class NodeRefresher {
                 .orElse(values);
     }
 
-    /** Whether the address that it tells the others is not its host's any more. */
+    /** Returns whether the host no longer has the address that the node advertises. */
     private static boolean moved(ReadContext window, RefreshTarget target, Own own) throws RemoteException, InterruptedException {
         return own instanceof Own.Says(Membership membership)
                 && MovedAddress.is(window, target.address().as("host"), membership, target.spec());
     }
 
-    /** Nothing is recorded: a join that was broken off is found by what the host says. */
+    /** Refreshes a node whose ID is not in the state. An interrupted join is detected from the host's own view. */
     private static Observed unknown(ReadContext window, Managers.Found.Reached reached, RefreshTarget target, Own own)
             throws RemoteException, InterruptedException {
         return switch (own) {
@@ -162,9 +163,9 @@ final class NodeRefresher {
     private static boolean agrees(Own own, String id, ObjectNode entry) {
         return switch (own) {
             case Own.NoEngine() -> false;
-            // A host that does not answer proves nothing.
+            // A host that does not respond proves nothing.
             case Own.Silent _ -> true;
-            // An engine that is just starting cannot tell yet, while the managers still hear of it.
+            // An engine that is still starting cannot report its node ID, but the managers still list it as ready.
             case Own.Says(Membership membership) ->
                 membership.nodeId().equals(id)
                         || (membership.unaware() && NodeDocument.state(entry).equals("ready"));
@@ -173,8 +174,7 @@ final class NodeRefresher {
 
     private static Observed foreign(Address node, Membership membership) {
         String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-        return new Observed.Foreign(ObjectNames.shown(node) + " is in a swarm that skep did not make (" + membership.state()
-                + trouble + "); make it leave there (docker swarm leave --force) or take it out of the topology");
+        return new Observed.Foreign(ObjectNames.shown(node) + " is in a swarm that skep did not create (" + membership.state() + trouble + "). Run `docker swarm leave --force` on the host, or remove the host from the topology");
     }
 
     private static Own ask(ReadContext window, Address node) throws InterruptedException {

@@ -48,11 +48,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Kind {@code node}: the membership of {@code host.X} in the swarm is {@code node.X}. Its identity is the node id. */
+/**
+ * The {@code node} resource type. {@code node.X} is the swarm membership of {@code host.X}, and is identified by its
+ * node ID.
+ */
 public final class NodeType implements ResourceType {
 
 
-    /** What may be written in the block {@code swarm} of a host. */
+    /** The schema of a host's {@code swarm} block. */
     public static final Schema BLOCK = Schema.of(
             required("role", new Type.OneOf(List.of(NodeDocument.MANAGER, "worker")), "Manager or worker."),
             defaulted(
@@ -102,17 +105,21 @@ public final class NodeType implements ResourceType {
 
     private final Function<Address, List<Step>> engineChecks;
 
-    /** @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them */
+    /**
+     * Creates the type.
+     *
+     * @param engineChecks the steps that prove that a node's engine works after a reboot; another module defines them
+     */
     public NodeType(Function<Address, List<Step>> engineChecks) {
         this.engineChecks = engineChecks;
     }
 
     /**
-     * The node that a host's block {@code swarm} asks for.
+     * Returns the node resource that a host's {@code swarm} block declares.
      *
      * @param host the address of kind {@code host}
-     * @param body the block, fit for {@link #BLOCK}
-     * @param place where it is written, {@code main.hcl:12:3}
+     * @param body the body of the block, which conforms to {@link #BLOCK}
+     * @param place the block's source location, such as {@code main.hcl:12:3}
      */
     public static Resource resource(Address host, Entries body, String place) {
         TreeSet<Address> needs = new TreeSet<>(List.of(host, host.as("engine"), Cluster.ADDRESS));
@@ -123,7 +130,10 @@ public final class NodeType implements ResourceType {
         return new Resource(host.as("node"), spec, needs, place);
     }
 
-    /** The same node in a swarm whose autolock the topology sees to, where a manager is not to stay locked. */
+    /**
+     * Returns the node with the added requirement that a manager is unlocked. Used when the topology manages the
+     * swarm's autolock setting.
+     */
     public static Resource unlocked(Resource node) {
         return manager(node.spec())
                 ? new Resource(
@@ -154,18 +164,21 @@ public final class NodeType implements ResourceType {
         return NodeRefresher.look(window, target);
     }
 
-    /** A node of a swarm that was made by hand: what looking finds, where its id or host name is the one typed. */
+    /** Imports a node of a manually created swarm, provided that its ID or host name is the one that the user gave. */
     @Override
     public Optional<Observed> adopt(ReadContext window, RefreshTarget target, String id) throws InterruptedException {
         Observed seen = look(window, target);
         return Optional.of(
                 seen instanceof Observed.Present(Entries _, Entries outputs) && !NodeDocument.called(outputs, id)
                         ? new Observed.Foreign(
-                                "it is the node " + NodeDocument.id(outputs).orElse("?"))
+                                "the host's node ID is " + NodeDocument.id(outputs).orElse("?"))
                         : seen);
     }
 
-    /** A node follows each {@link EngineOutage} of its engine; any other change of it may lock a manager while autolock is on. */
+    /**
+     * Updates the node whenever its engine has an {@link EngineOutage}. With autolock enabled, any other engine change
+     * also updates a manager, because it may lock it.
+     */
     @Override
     public List<Difference> following(Entries wanted, Change need) {
         boolean changed = need.address().kind().equals(EngineOutage.ENGINE)
@@ -182,7 +195,10 @@ public final class NodeType implements ResourceType {
                 false));
     }
 
-    /** A swarm that is there takes nodes whatever its settings: these wait for the engines of the managers, which may wait for a node. */
+    /**
+     * Returns false for an update of the swarm's settings. An existing swarm accepts nodes regardless of its settings,
+     * and that update waits for the managers' engines, which may in turn wait for a node.
+     */
     @Override
     public boolean waitsFor(Change need) {
         return !(need instanceof Change.Update && need.address().equals(Cluster.ADDRESS));
@@ -224,7 +240,7 @@ public final class NodeType implements ResourceType {
         return steps;
     }
 
-    /** Whether the topology wants a manager; without one the swarm ends with this plan. */
+    /** Returns whether the topology declares any manager. If it does not, this plan dissolves the swarm. */
     public static boolean anyManagerWanted(PlanContext planned) {
         return planned.wanted("node").stream()
                 .anyMatch(node -> planned.spec(node).filter(NodeType::manager).isPresent());

@@ -27,37 +27,38 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The acts that change a node that is there, and those around an {@link EngineOutage} of its engine: its tasks run elsewhere before, and it is checked
- * once it takes tasks again. Pure.
+ * Plans the steps that update an existing node, and the steps around an {@link EngineOutage}: the node's tasks move
+ * elsewhere first, and the node is checked once it accepts tasks again. Has no side effects.
  */
 record NodeUpdate(Change.Update change, PlanContext planned) {
 
     /**
-     * Whether a manager that is to be a worker becomes one before its engine is changed; where the swarm itself was not recorded no other manager
-     * can be there by then.
+     * Returns whether a manager that becomes a worker is demoted before its engine is changed. If the swarm itself is
+     * not in the state, no other manager can exist by then, so the demotion comes later.
      */
     static boolean demotedBefore(Address address, PlanContext planned) {
         return !(planned.change(address.as(EngineOutage.ENGINE)) instanceof Change.NoOp)
                 && !(planned.change(Cluster.ADDRESS) instanceof Change.Create);
     }
 
-    /** The acts that come before something that the node needs is changed. */
+    /** Returns the steps that run before one of the node's dependencies is changed. */
     List<Step> before(Change need) {
         Address address = change.address();
         boolean unrecorded = planned.change(address) instanceof Change.Create;
         if (need.address().equals(Cluster.ADDRESS)) {
-            // A swarm that was begun and not recorded is finished through its managers.
+            // A swarm that was initialized but not stored is completed through its managers.
             return need instanceof Change.Create && locksAtStart() ? List.of(new UnlockNode(address)) : List.of();
         }
         List<Step> steps = new ArrayList<>();
         if (need.address().kind().equals(EngineOutage.ENGINE)) {
-            // As a worker its engine may restart without being missed by the managers.
+            // Once the node is a worker, its engine can restart without affecting the quorum.
             if (demotes()) {
                 if (demotedBefore(address, planned)) {
                     steps.add(new DemoteNode(address, DemoteNode.SWARM_STAYS));
                 }
             } else if (unrecorded && NodeType.manager(change.before())) {
-                // Others may have to go before its engine can be changed, and then it is the one that is asked.
+                // Other managers may have to be removed before this engine is changed, and then requests go to this
+                // one.
                 steps.add(new IdentifyNode(address));
             }
         }
@@ -66,13 +67,16 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
             steps.addAll(keyChecked());
             steps.add(new DrainForUpgrade(address, UpgradePolicy.of(planned).surge()));
         } else if (reloads(need)) {
-            // An engine that does not take new settings while it runs is restarted after all.
+            // An engine that fails to reload its new settings is restarted after all.
             steps.addAll(keyChecked());
         }
         return steps;
     }
 
-    /** Whether an engine that runs is changed without an outage, in a swarm that is autolocked or was asked to be. */
+    /**
+     * Returns whether a running engine is changed without an outage, in a swarm where autolock is enabled or
+     * configured.
+     */
     private boolean reloads(Change need) {
         return EngineOutage.runs(need)
                 && !EngineOutage.comes(planned, change.address())
@@ -83,7 +87,10 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
         return locksAtStart() ? List.of(new CheckUnlockKey(change.address())) : List.of();
     }
 
-    /** Whether an outage begins with the change of this need: where host and engine are changed, the host comes first. */
+    /**
+     * Returns whether this dependency's change starts an outage. If both the host and the engine change, the host comes
+     * first.
+     */
     private boolean begins(Change need) {
         return EngineOutage.of(need).isPresent()
                 && (need.address().kind().equals(EngineOutage.HOST)
@@ -92,9 +99,9 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
     }
 
     /**
-     * The steps of the change itself.
+     * Returns the steps of the update itself.
      *
-     * @param engineChecks prove that its engine works
+     * @param engineChecks the steps that prove that the node's engine works
      */
     List<Step> steps(List<Step> engineChecks) {
         Address address = change.address();
@@ -120,12 +127,15 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
         return steps;
     }
 
-    /** The last act of an outage. */
+    /** Returns the last step of an outage. */
     static Step check(Address address, PlanContext planned) {
         return new CheckUpgraded(address, UpgradePolicy.of(planned).observe());
     }
 
-    /** Whether its engine goes, or an earlier run drained it for that and did not come to the check; where the node cannot tell, it may be so. */
+    /**
+     * Returns whether the node must be checked: its engine has an outage, or an earlier run drained it for one and did
+     * not reach the check. If the node could not be refreshed, any unfinished change counts.
+     */
     private boolean isChecked() {
         Address address = change.address();
         return EngineOutage.comes(planned, address)
@@ -141,12 +151,12 @@ record NodeUpdate(Change.Update change, PlanContext planned) {
                 || (isChecked() && !EngineOutage.comes(planned, address));
     }
 
-    /** Whether it is locked, or may be once its engine or host has been changed. */
+    /** Returns whether the node is locked, or may be after its engine or host has been changed. */
     private boolean mayBeLocked() {
         return differs(NodeDocument.LOCKED) || (locksAtStart() && (differs(EngineOutage.ENGINE) || differs(EngineOutage.HOST)));
     }
 
-    /** Whether it is a manager of an autolocked swarm while its engine is changed. */
+    /** Returns whether the node is a manager of an autolocked swarm at the time its engine is changed. */
     private boolean locksAtStart() {
         return Autolock.mayBeOn(planned)
                 && NodeType.manager(change.before())

@@ -18,54 +18,55 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Nodes whose hosts are to be turned off: why that may not be, and what comes before and after it.
+ * Plans the shutdown of nodes' hosts: decides whether it is safe, and provides the steps that run before and after it.
  *
- * @param draining the nodes, as the managers tell of them
- * @param busy those whose tasks are to be taken off them first
- * @param returns whether they are turned on again at once
+ * @param draining the nodes as the managers report them
+ * @param busy the nodes that must be drained first
+ * @param returns whether the hosts are started again immediately
  */
 public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean returns) {
     public ShutdownPlan {
         busy = List.copyOf(busy);
     }
 
-    /** Looks at the swarm for these hosts, which are nodes of it; fails where no manager answers. */
+    /** Reads the swarm to plan the shutdown of these hosts, which must be nodes. Fails if no manager responds. */
     public static ShutdownPlan of(ReadContext window, Collection<Address> hosts, boolean returns)
             throws RemoteException, InterruptedException {
         DrainOperations draining = DrainOperations.of(window, hosts);
-        // The tasks of an only node have nowhere to go, and come back with it.
+        // The tasks of a swarm's only node cannot move, and they start again when it returns.
         boolean only = returns && draining.nodes().size() == 1;
         return new ShutdownPlan(draining, only ? List.of() : draining.others("drain", window), returns);
     }
 
-    /** Why they may not be turned off, and what to do instead, as a sentence without its full stop; empty where they may. */
+    /**
+     * Returns why the hosts must not be shut down and what to do instead, without a final period. Returns empty if the
+     * shutdown is safe.
+     */
     public Optional<String> refusal() {
         List<ObjectNode> managers =
                 draining.nodes().stream().filter(NodeDocument::manager).toList();
         List<ObjectNode> left = managers.stream().filter(each -> !chosen(each)).toList();
         long answering = left.stream().filter(NodeDocument::reachable).count();
         boolean missed = left.size() < managers.size() && answering <= managers.size() / 2;
-        // Nobody misses the only manager for as long as it takes to start it again.
+        // The only manager may be unavailable for the duration of a restart.
         if (missed && !(returns && left.isEmpty())) {
-            return Optional.of("without " + names() + " only " + answering + " of " + managers.size()
-                    + " managers would answer, which is no majority. "
-                    + (returns ? "Bring the others back first" : "To stop all hosts together, type it with -all"));
+            return Optional.of("without " + names() + ", only " + answering + " of " + managers.size() + " managers would be reachable, which is not a quorum. " + (returns ? "Bring the other managers back online first" : "To stop all hosts together, run the command with -all"));
         }
         return busy.isEmpty() || draining.refusals().isEmpty()
                 ? Optional.empty()
-                : Optional.of(String.join("; ", draining.refusals())
-                        + ". To have their tasks taken off them all the same, type skep drain with -force first");
+                : Optional.of(String.join("; ", draining.refusals()) + ". To drain the nodes anyway, run `skep drain` with -force first");
     }
 
-    /** About the data that tasks would leave behind. */
+    /** Returns warnings about the data that moved tasks would leave behind. */
     public List<Diagnostic> warnings() {
         return busy.isEmpty() ? List.of() : draining.warnings();
     }
 
     /**
-     * What comes before the host of a node is turned off; nothing for one that is not among these.
+     * Returns the steps that run before a node's host is shut down. Returns none for a node that is not part of this
+     * plan.
      *
-     * @param surge which services have more tasks meanwhile, as {@link DrainOperations#surge} says it
+     * @param surge which services start extra tasks during the drain, as returned by {@link DrainOperations#surge}
      */
     public List<Step> before(Address node, String surge) {
         List<Step> steps = new ArrayList<>();
@@ -79,7 +80,11 @@ public record ShutdownPlan(DrainOperations draining, List<Address> busy, boolean
         return steps;
     }
 
-    /** What comes once the host of a node is on again; {@code tasks}: whether the node is to take them. */
+    /**
+     * Returns the steps that run after a node's host has started again.
+     *
+     * @param tasks whether the node should accept tasks again
+     */
     public static List<Step> after(Address node, boolean tasks) {
         return tasks ? List.of(new AwaitNode(node), new ActivateNode(node)) : List.of(new AwaitNode(node));
     }

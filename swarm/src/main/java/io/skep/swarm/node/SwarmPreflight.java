@@ -50,7 +50,10 @@ public final class SwarmPreflight {
         plan.changes().forEach(change -> changes.put(change.address(), change));
     }
 
-    /** Errors must stop the apply. A host that does not answer is left to the steps, which wait for it. */
+    /**
+     * Runs the checks. Any error in the result must stop the apply. A host that does not respond is left to the steps,
+     * which wait for it.
+     */
     public static List<Diagnostic> check(Plan plan, ReadContext window) throws InterruptedException {
         SwarmPreflight preflight = new SwarmPreflight(plan, window);
         List<Diagnostic> found = new ArrayList<>(preflight.joinAddresses());
@@ -75,7 +78,7 @@ public final class SwarmPreflight {
                 if (other != null) {
                     errors.add(
                             Diagnostic.error(
-                                            "Two nodes would advertise one address",
+                                            "Two nodes would advertise the same address",
                                             other.label() + " and " + host.label() + " would both advertise " + address
                                                     + ".")
                                     .withHint(
@@ -114,7 +117,10 @@ public final class SwarmPreflight {
         };
     }
 
-    /** A plan that changes a host or an engine may be what brings the managers back, and an election ends by itself. */
+    /**
+     * Returns an error if no manager can be expected to respond. A plan that changes a host or an engine may itself
+     * bring the managers back, and an election ends on its own.
+     */
     private List<Diagnostic> withoutManager(Managers.Found.Silent silent) {
         List<Address> managers = window.having("node", "role", NodeDocument.MANAGER).stream()
                 .map(node -> node.as("host"))
@@ -132,9 +138,9 @@ public final class SwarmPreflight {
         if (destroyedWhileOff || mayRecover) {
             return List.of();
         }
-        String repair = stopped.isEmpty() ? "Bring a manager back" : "Start the managers with skep start -all";
+        String repair = stopped.isEmpty() ? "Bring a manager back online" : "Start the managers with `skep start -all`";
         return List.of(Diagnostic.error("No manager can remove the nodes", silent.why() + ".")
-                .withHint(repair + ", or add -forget-unreachable to give up what cannot be reached."));
+                .withHint(repair + ", or add -forget-unreachable to remove unreachable resources from the state."));
     }
 
     private List<Diagnostic> unmanagedServices(EngineReader manager) throws RemoteException, InterruptedException {
@@ -147,7 +153,7 @@ public final class SwarmPreflight {
                 : List.of(Diagnostic.error(
                                 "The swarm runs services that skep does not manage",
                                 "Destroying the swarm would stop " + String.join(", ", unmanaged) + ".")
-                        .withHint("Remove them first with docker service rm."));
+                        .withHint("Remove them first with `docker service rm`."));
     }
 
     private List<Diagnostic> lostTasks(EngineReader manager, Collection<Address> drained)
@@ -164,7 +170,7 @@ public final class SwarmPreflight {
             for (Address node : removed.contains(service.name()) ? List.<Address>of() : drained) {
                 NodeDocument.recordedId(window, node).flatMap(service::lossOn).ifPresent(loss -> {
                     Diagnostic error =
-                            Diagnostic.error("Draining " + node.label() + " would stop tasks for good", loss + ".");
+                            Diagnostic.error("Draining " + node.label() + " would stop tasks permanently", loss + ".");
                     found.add(
                             change(node) instanceof Change.Delete
                                     ? error.asWarning()

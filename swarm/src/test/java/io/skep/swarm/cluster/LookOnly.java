@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.SortedMap;
 
-/** A window that is no world: what planning gets. */
+/**
+ * A read-only view of a context, like the one that planning receives. It is deliberately not an {@code ApplyContext}.
+ */
 public record LookOnly(ReadContext inner, RefreshCache hints) implements ReadContext {
 
     public LookOnly(ReadContext inner) {

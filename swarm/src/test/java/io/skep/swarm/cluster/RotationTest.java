@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is made anew when a value in {@code rotate} changes, and only then. */
+/** Tests that a credential is rotated when its value in the {@code rotate} block changes, and only then. */
 class RotationTest {
 
     private static Entries rotate(String name, String value) {
@@ -26,7 +26,7 @@ class RotationTest {
     }
 
     @Test
-    void the_first_value_of_a_swarm_that_begins_makes_nothing_anew() throws Exception {
+    void the_initial_value_of_a_new_swarm_rotates_nothing() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String root = digest(fleet);
         Fleet other = new Fleet("a");
@@ -41,7 +41,7 @@ class RotationTest {
     }
 
     @Test
-    void a_changed_value_makes_both_join_tokens_anew_once_however_often_the_step_is_run() throws Exception {
+    void a_changed_value_rotates_both_join_tokens_once_even_if_the_step_is_repeated() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String worker = fleet.swarmOf("a").token("worker");
         String manager = fleet.swarmOf("a").token("manager");
@@ -59,7 +59,7 @@ class RotationTest {
     }
 
     @Test
-    void a_new_root_certificate_is_waited_for_and_its_digest_recorded() throws Exception {
+    void waits_for_a_new_root_certificate_and_stores_its_digest() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String before = digest(fleet);
         Replan swarm = swarm(fleet, Entries.NONE);
@@ -72,7 +72,7 @@ class RotationTest {
     }
 
     @Test
-    void a_rotation_that_was_cut_off_is_seen_as_not_done_and_not_begun_a_second_time() throws Exception {
+    void an_interrupted_rotation_is_reported_as_pending_and_is_not_started_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Replan swarm = swarm(fleet, Entries.NONE);
         List<Step> steps = swarm.steps(rotate("ca", "2"));
@@ -96,7 +96,7 @@ class RotationTest {
     }
 
     @Test
-    void the_unlock_key_is_made_anew_and_written_nowhere() throws Exception {
+    void rotates_the_unlock_key_without_storing_or_printing_it() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Entries locked = Entries.NONE.with("autolock", Values.bool(true));
         Replan swarm = swarm(fleet, Entries.NONE);

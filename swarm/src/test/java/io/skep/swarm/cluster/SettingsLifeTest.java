@@ -19,12 +19,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
-/** Every setting that may be changed: set, changed and taken out, each with nothing left to do afterwards. */
+/**
+ * Tests that every mutable swarm setting can be set, changed and removed, with no difference remaining after each step.
+ */
 class SettingsLifeTest {
 
     private static final Value.Source GIVEN = new Value.Source("var.key", Entries.NONE);
 
-    /** A setting with two values, and where the engine shows each and what holds when it is taken out. */
+    /**
+     * A setting with two values, its JSON pointer in the engine's swarm spec, and the JSON expected there for each
+     * value and after removal.
+     */
     record Case(String name, Value first, Value second, String place, String shown, String then, String usual) {
         @Override
         public String toString() {
@@ -92,7 +97,7 @@ class SettingsLifeTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void what_is_set_changed_and_taken_out_leaves_nothing_to_do(Case each) throws Exception {
+    void a_setting_converges_when_it_is_set_changed_and_removed(Case each) throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Replan swarm = new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
 
@@ -103,7 +108,7 @@ class SettingsLifeTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void a_swarm_begins_with_what_is_asked_for(Case each) throws Exception {
+    void a_swarm_is_initialized_with_the_configured_setting(Case each) throws Exception {
         Fleet fleet = new Fleet("a");
         Entries spec = Entries.NONE.with(each.name(), each.first());
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), spec, Entries.NONE)));
@@ -114,14 +119,14 @@ class SettingsLifeTest {
     }
 
     @Test
-    void no_row_of_the_table_is_without_a_case() {
+    void every_setting_has_a_test_case() {
         TreeSet<String> tried = new TreeSet<>();
         cases().forEach(each -> tried.add(each.name()));
         assertThat(tried).containsAll(SwarmSetting.ALL.stream().map(SwarmSetting::name).toList());
     }
 
     @Test
-    void an_own_root_certificate_is_taken_over_by_every_node_and_followed_by_the_recorded_digest() throws Exception {
+    void a_custom_root_certificate_reaches_every_node_and_updates_the_stored_digest() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Replan swarm = new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
         Entries own = Entries.NONE.with("ca", authority("ours", "secret-key-one"));
@@ -144,7 +149,7 @@ class SettingsLifeTest {
     }
 
     @Test
-    void whether_tokens_are_rotated_after_joins_is_nothing_to_send() throws Exception {
+    void rotate_after_join_causes_no_swarm_update() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         Replan swarm = new Replan(fleet.world, fleet.swarm, Cluster.ADDRESS, Entries.NONE);
         Entries spec = Entries.NONE.with("rotate_after_join", Values.bool(true));

@@ -38,7 +38,7 @@ class SwarmTypeTest {
             .with("labels", Values.textEntries(Map.of("team", "blue")));
 
     @Test
-    void the_document_that_begins_a_swarm_marks_it_as_ours() {
+    void the_init_request_has_the_ownership_labels() {
         assertThat(EngineJson.write(SwarmDocument.init(
                         SPEC, new NodeAddresses("0.0.0.0:2377", "10.0.0.10", Optional.empty()), Fleet.OURS)))
                 .isEqualTo("""
@@ -50,7 +50,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void an_update_keeps_what_skep_does_not_know() {
+    void an_update_keeps_unmanaged_fields() {
         var current = EngineJson.parse(
                 "{\"Name\":\"default\",\"Raft\":{\"ElectionTick\":10},\"Labels\":{\"theirs\":\"1\",\"old\":\"x\"}}");
         Entries dropped = Entries.NONE.with("labels", Values.texts(List.of("old")));
@@ -62,7 +62,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void the_swarm_begins_on_the_wanted_manager_with_the_smallest_address() {
+    void the_swarm_is_initialized_on_the_desired_manager_with_the_lowest_address() {
         FakePlanContext planned = new FakePlanContext()
                 .wants(Address.of("node", "a"), Fleet.spec("worker"))
                 .wants(Address.of("node", "c"), Fleet.spec("manager"))
@@ -72,7 +72,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void one_that_was_begun_unrecorded_on_a_host_that_is_to_be_no_node_ends_and_another_begins() {
+    void an_unstored_swarm_on_a_host_that_is_no_longer_a_node_is_dissolved_and_initialized_elsewhere() {
         Entries begun = Entries.NONE.with("manager", Values.text("host.a"));
         FakePlanContext planned = new FakePlanContext()
                 .saw(Cluster.ADDRESS, new Observed.Present(SPEC, begun))
@@ -90,7 +90,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void beginning_twice_begins_once() throws Exception {
+    void initializing_is_idempotent() throws Exception {
         Fleet fleet = new Fleet("a");
         var steps = List.<Step>of(
                 new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE));
@@ -103,7 +103,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_formed_swarm_is_seen_with_what_was_asked_for() throws Exception {
+    void a_new_swarm_is_observed_with_the_configured_values() throws Exception {
         Fleet fleet = new Fleet("a");
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
 
@@ -114,7 +114,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_swarm_that_a_broken_off_run_began_is_found_by_its_labels() throws Exception {
+    void a_swarm_from_an_interrupted_run_is_found_by_its_labels() throws Exception {
         Fleet fleet = new Fleet("a", "b");
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "b"), SPEC, Entries.NONE)));
         fleet.world.forget(Cluster.ADDRESS);
@@ -126,7 +126,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_swarm_that_has_no_recorded_node_ends_when_it_is_removed() throws Exception {
+    void a_swarm_without_stored_nodes_is_dissolved_when_it_is_destroyed() throws Exception {
         Fleet fleet = new Fleet("a");
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
         for (int time = 0; time < 2; time++) {
@@ -137,7 +137,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void removing_a_swarm_does_nothing_to_a_host_that_is_gone_or_in_another_swarm_by_now() throws Exception {
+    void destroying_a_swarm_skips_a_host_that_is_gone_or_in_another_swarm() throws Exception {
         Fleet fleet = new Fleet("a", "b");
         var end = List.<Step>of(new DissolveSwarm(Cluster.ADDRESS));
         fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE)));
@@ -155,7 +155,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_swarm_of_others_is_left_alone() throws Exception {
+    void a_foreign_swarm_is_left_unchanged() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
         FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("a", "10.0.0.10", engine);
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), Entries.NONE, Entries.NONE)));
@@ -164,13 +164,13 @@ class SwarmTypeTest {
         assertThatThrownBy(() ->
                         ours.run(List.of(new InitSwarm(Cluster.ADDRESS, Address.of("host", "a"), SPEC, Entries.NONE))))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("a is in a swarm already")
+                .hasMessageContaining("a is already in a swarm")
                 .hasMessageContaining("topology \"theirs\"")
                 .hasMessageContaining("docker swarm leave --force");
     }
 
     @Test
-    void managers_that_do_not_answer_make_the_swarm_unreachable_not_absent() throws Exception {
+    void unresponsive_managers_make_the_swarm_unreachable_not_absent() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.silence("a");
         assertThat(fleet.world.look(fleet.swarm, Cluster.ADDRESS, Optional.of(SPEC)))
@@ -178,7 +178,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_swarm_whose_only_host_is_gone_for_certain_is_absent() throws Exception {
+    void a_swarm_whose_only_host_is_certainly_gone_is_absent() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         LookOnly window = new LookOnly(fleet.world);
         fleet.world.vanish("a");
@@ -193,7 +193,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void the_address_that_is_advertised_is_an_address_even_where_the_host_is_reached_by_name() throws Exception {
+    void a_host_name_is_resolved_to_an_ip_address_to_advertise() throws Exception {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
         FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
         engine.answers(
@@ -204,7 +204,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void the_private_address_of_a_host_is_advertised_before_the_one_it_is_reached_by() throws Exception {
+    void the_private_address_is_advertised_in_preference_to_the_connection_address() throws Exception {
         FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS) {
             @Override
             public Entries outputs(Address address) {
@@ -217,7 +217,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void a_host_that_knows_itself_only_as_loopback_needs_an_address_to_advertise() {
+    void a_host_name_that_resolves_to_loopback_requires_advertise_addr() {
         FakeEngine engine = new FakeEngine("a", "10.0.0.10");
         FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS).with("a", "a.example.org", engine);
         engine.answers(
@@ -227,7 +227,7 @@ class SwarmTypeTest {
     }
 
     @Test
-    void settings_are_changed_through_a_manager_and_only_when_they_differ() throws Exception {
+    void settings_are_updated_through_a_manager_only_when_they_differ() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         fleet.world.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
         fleet.world.run(List.of(new UpdateSwarm(Cluster.ADDRESS, SPEC, Entries.NONE)));
@@ -236,12 +236,12 @@ class SwarmTypeTest {
     }
 
     @Test
-    void the_digest_of_a_trust_root_is_fifty_letters_in_base_36() {
+    void the_digest_of_a_trust_root_is_fifty_base_36_characters() {
         assertThat(Cluster.digest("")).hasSize(50).matches("[0-9a-z]+");
     }
 
     @Test
-    void a_setting_that_is_no_longer_named_is_the_usual_one_again() {
+    void a_removed_setting_is_reset_to_its_default() {
         Entries dropped = SwarmDocument.dropped(List.of(new Difference(
                 "task_history_limit", Values.number(3), Value.NOTHING, false)));
         assertThat(EngineJson.write(SwarmDocument.patch(EngineJson.object(), Entries.NONE, dropped, Fleet.OURS)))

@@ -43,7 +43,7 @@ class SwarmValidatorTest {
     private static final Value KEY = new Value.Secret(Values.text("key"), new Value.Source("var.key", Entries.NONE));
 
     @Test
-    void what_the_engine_takes_is_fine() {
+    void accepts_settings_that_the_engine_accepts() {
         Entries body = number("data_path_port", 7777)
                 .with("cert_expiry", Values.text("1h"))
                 .with("subnet_size", Values.number(26))
@@ -57,7 +57,7 @@ class SwarmValidatorTest {
     }
 
     @Test
-    void certificates_live_an_hour_at_least() {
+    void cert_expiry_must_be_at_least_one_hour() {
         assertThat(wrong(Entries.NONE.with("cert_expiry", Values.text("59m"))))
                 .containsExactly("cert_expiry: cert_expiry must be at least 1h.");
     }
@@ -65,8 +65,8 @@ class SwarmValidatorTest {
     @Test
     void ports_sizes_and_counts_have_limits() {
         assertThat(wrong(number("data_path_port", 80)))
-                .containsExactly("data_path_port: data_path_port is 80; it must be 1024 to 49151.");
-        assertThat(wrong(number("subnet_size", 30))).singleElement().asString().contains("1 to 29");
+                .containsExactly("data_path_port: data_path_port must be between 1024 and 49151, but it is 80.");
+        assertThat(wrong(number("subnet_size", 30))).singleElement().asString().contains("between 1 and 29");
         assertThat(wrong(number("snapshot_interval", 0)))
                 .singleElement()
                 .asString()
@@ -76,11 +76,11 @@ class SwarmValidatorTest {
     }
 
     @Test
-    void an_election_takes_longer_than_a_sign_of_life() {
+    void election_tick_must_exceed_heartbeat_tick() {
         assertThat(wrong(number("election_tick", 1)))
                 .singleElement()
                 .asString()
-                .contains("election_tick (1) must be more than heartbeat_tick (1)");
+                .contains("election_tick (1) must be greater than heartbeat_tick (1)");
         assertThat(wrong(number("heartbeat_tick", 10)))
                 .singleElement()
                 .asString()
@@ -88,8 +88,8 @@ class SwarmValidatorTest {
     }
 
     @Test
-    void pools_are_subnets_apart_from_each_other_that_hold_the_subnets_cut_from_them() {
-        assertThat(wrong(pools("10.20.0.0"))).singleElement().asString().contains("no IPv4 subnet");
+    void pools_must_be_disjoint_subnets_that_fit_the_subnet_size() {
+        assertThat(wrong(pools("10.20.0.0"))).singleElement().asString().contains("not an IPv4 subnet");
         assertThat(wrong(pools("10.20.0.0/33"))).hasSize(1);
         assertThat(wrong(pools("10.300.0.0/16"))).hasSize(1);
         assertThat(wrong(pools("10.0.0.0/8", "10.20.0.0/16")))
@@ -99,7 +99,7 @@ class SwarmValidatorTest {
         assertThat(wrong(pools("10.20.0.0/25")))
                 .singleElement()
                 .asString()
-                .contains("size 24 do not fit into 10.20.0.0/25; subnet_size must be 25 to 29");
+                .contains("size 24 do not fit into 10.20.0.0/25. subnet_size must be between 25 and 29");
     }
 
     @Test
@@ -114,7 +114,7 @@ class SwarmValidatorTest {
     }
 
     @Test
-    void a_root_certificate_is_an_authoritys_and_somebody_has_its_key() {
+    void a_root_certificate_must_be_a_single_ca_certificate_with_a_signer() {
         Entries leaf = Values.textEntries(Map.of("certificate", NO_AUTHORITY)).with("key", KEY);
         Entries nothing = Values.textEntries(Map.of("certificate", "none")).with("key", KEY);
         Entries two =
@@ -131,7 +131,7 @@ class SwarmValidatorTest {
         assertThat(wrong(Entries.NONE.with("ca", two)))
                 .singleElement()
                 .asString()
-                .contains("it holds 2");
+                .contains("it contains 2");
         assertThat(wrong(Entries.NONE.with("ca", keyless)))
                 .singleElement()
                 .asString()
@@ -139,22 +139,22 @@ class SwarmValidatorTest {
     }
 
     @Test
-    void an_external_authority_is_asked_over_tls() {
+    void an_external_ca_must_use_https() {
         Value other = new Items(List.of(Values.textEntries(Map.of("url", "http://ca.example.org"))));
         assertThat(wrong(Entries.NONE.with("external_ca", other)))
                 .singleElement()
                 .asString()
-                .contains("must begin with https://");
+                .contains("must start with https://");
     }
 
     @Test
-    void what_cannot_be_made_anew_is_not_rotated() {
+    void rejects_rotations_that_cannot_be_performed() {
         Entries own = Values.textEntries(Map.of("certificate", AUTHORITY)).with("key", KEY);
         assertThat(wrong(rotate("ca").with("ca", own)))
                 .singleElement()
                 .asString()
-                .contains("change ca instead");
-        assertThat(wrong(rotate("unlock_key"))).singleElement().asString().contains("needs autolock = true");
+                .contains("Change the ca block instead");
+        assertThat(wrong(rotate("unlock_key"))).singleElement().asString().contains("requires autolock = true");
     }
 
     private static Entries rotate(String name) {

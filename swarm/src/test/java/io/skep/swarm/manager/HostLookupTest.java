@@ -8,7 +8,7 @@ import io.skep.plans.resource.Address;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which host is meant by what was typed. */
+/** Tests how a name from the command line is resolved to a host. */
 class HostLookupTest {
 
     private static final Address A_ONE = Address.parse("host.a[\"one\"]");
@@ -16,7 +16,7 @@ class HostLookupTest {
     private static final Address C = Address.parse("host.c");
 
     @Test
-    void a_host_is_found_by_its_address_and_by_a_label_that_no_other_has() {
+    void finds_a_host_by_its_address_or_by_a_unique_label() {
         List<Address> hosts = List.of(A_ONE, B_ONE, C);
 
         assertThat(HostLookup.among(hosts, "host.b[\"one\"]")).hasValue(B_ONE);
@@ -27,9 +27,9 @@ class HostLookupTest {
     }
 
     @Test
-    void a_label_of_two_hosts_is_refused_with_what_to_type() {
+    void rejects_an_ambiguous_label_and_suggests_an_address() {
         assertThatThrownBy(() -> HostLookup.among(List.of(A_ONE, B_ONE), "one"))
                 .isInstanceOf(UserError.class)
-                .hasMessageContaining("Type its address: 'host.a[\"one\"]'");
+                .hasMessageContaining("Use the full address, such as 'host.a[\"one\"]'");
     }
 }

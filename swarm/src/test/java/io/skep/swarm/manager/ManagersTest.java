@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which manager the looks of one plan ask. */
+/** Tests which manager serves the reads of one plan. */
 class ManagersTest {
 
     private final Fleet fleet = new Fleet("a", "b", "c");
@@ -22,13 +22,13 @@ class ManagersTest {
     private final List<String> answered = new ArrayList<>();
 
     @BeforeEach
-    void one_look_was_answered() throws Exception {
+    void form_a_swarm_and_read_once() throws Exception {
         fleet.formed("a=manager", "b=manager", "c=manager");
         look();
     }
 
     @Test
-    void further_looks_cost_their_own_request_and_no_other() throws Exception {
+    void later_reads_send_only_their_own_request() throws Exception {
         int before = fleet.engine("a").requests().size();
 
         look();
@@ -38,7 +38,7 @@ class ManagersTest {
     }
 
     @Test
-    void where_that_manager_falls_silent_another_takes_over_and_stays() throws Exception {
+    void fails_over_to_another_manager_and_keeps_using_it() throws Exception {
         fleet.engine("a").silence();
         assertThat(look()).isInstanceOf(Observed.Present.class);
         fleet.engine("a").wake();
@@ -48,14 +48,14 @@ class ManagersTest {
     }
 
     @Test
-    void where_all_fall_silent_nothing_passes_for_absent() throws Exception {
+    void reports_unreachable_not_absent_when_no_manager_responds() throws Exception {
         fleet.engines.values().forEach(FakeEngine::silence);
 
         assertThat(look()).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
-    void that_something_is_absent_is_believed_only_of_one_that_is_a_manager_now() throws Exception {
+    void trusts_an_absent_result_only_from_a_current_manager() throws Exception {
         fleet.world.run(fleet.role(Fleet.node("a"), "manager", "worker"));
 
         Observed seen = Managers.look(

@@ -8,20 +8,20 @@ import io.skep.plans.resource.Address;
 import io.skep.swarm.Fleet;
 import org.junit.jupiter.api.Test;
 
-/** Who can speak for a swarm. */
+/** Tests which engines can report on the swarm. */
 class MembershipTest {
 
     @Test
-    void nothing_of_the_swarm_is_learnt_from_a_manager_that_was_just_demoted() throws Exception {
+    void reading_the_swarm_from_a_non_manager_fails_with_a_retryable_error() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
 
         assertThat(Membership.ofManager(HostEngines.look(fleet.world, host("a"))).clusterId())
                 .isNotEmpty();
         assertThatExceptionOfType(RemoteException.class)
                 .isThrownBy(() -> Membership.ofManager(HostEngines.look(fleet.world, host("b"))))
-                .withMessageContaining("does not speak for the swarm any more")
+                .withMessageContaining("is no longer a working manager of the swarm")
                 .satisfies(error ->
-                        assertThat(error.retryable()).as("another is asked").isTrue());
+                        assertThat(error.retryable()).as("another manager is tried").isTrue());
     }
 
     private static Address host(String name) {

@@ -48,7 +48,7 @@ class NodeAddressesTest {
         "listen_addr, 0.0.0.0:4000, ListenAddr, 0.0.0.0:4000",
         "listen_addr, '[fd00:9::4]:4000', ListenAddr, '[fd00:9::4]:4000'"
     })
-    void an_address_an_interface_or_a_subnet_becomes_an_address_of_the_host(
+    void resolves_an_address_an_interface_or_a_subnet_to_a_host_address(
             String attribute, String asked, String field, String expected) throws Exception {
         assertThat(document(Entries.NONE.with(attribute, Values.text(asked)))
                         .path(field)
@@ -57,21 +57,21 @@ class NodeAddressesTest {
     }
 
     @Test
-    void what_is_not_asked_for_is_as_always() throws Exception {
+    void uses_defaults_for_unset_addresses() throws Exception {
         assertThat(EngineJson.write(document(Entries.NONE)))
                 .isEqualTo("{\"ListenAddr\":\"0.0.0.0:2377\",\"AdvertiseAddr\":\"10.0.0.10\"}");
     }
 
     @Test
-    void what_leads_to_no_address_is_told_with_those_there_are() {
+    void an_unmatched_value_is_reported_with_the_available_addresses() {
         assertThatThrownBy(() -> document(Entries.NONE.with("data_path_addr", Values.text("eth9"))))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("a: data_path_addr = \"eth9\" leads to no address there")
+                .hasMessageContaining("a: data_path_addr = \"eth9\" does not match any address of the host")
                 .hasMessageContaining("10.0.0.10 (eth0), 10.9.0.4 (eth1)");
     }
 
     @Test
-    void a_pool_that_a_route_of_the_host_leads_into_is_refused_before_the_swarm_begins() {
+    void rejects_a_pool_that_overlaps_a_host_route_before_initializing_the_swarm() {
         Fleet fleet = new Fleet("a");
         fleet.engine("a")
                 .answers(
@@ -81,13 +81,13 @@ class NodeAddressesTest {
 
         assertThatThrownBy(() -> fleet.world.run(List.of(new InitSwarm(Cluster.ADDRESS, A, spec, Entries.NONE))))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("a: default_addr_pool 10.20.0.0/16 overlaps its route to 10.20.0.0/24")
+                .hasMessageContaining("a: default_addr_pool 10.20.0.0/16 overlaps the host's route to 10.20.0.0/24")
                 .hasMessageContaining("Choose another pool");
         assertThat(fleet.engine("a").writes()).isEmpty();
     }
 
     @Test
-    void the_first_manager_and_those_that_join_take_the_addresses_of_their_spec() throws Exception {
+    void a_joining_node_uses_the_addresses_in_its_spec() throws Exception {
         Fleet fleet = new Fleet("a", "b");
         fleet.engine("b").answers(Command.reading("ip", "-o", "addr", "show"), new CommandResult(0, SHOWN, ""));
         Entries spec = Fleet.spec("worker").overlaidWith(Values.textEntries(Map.of("data_path_addr", "eth1")));

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Every state in which a host may say to be, and the way out of it that a plan takes. */
+/** Tests how a plan recovers from each local node state that an engine can report. */
 class LocalStatesTest {
 
     private static final Address B = Fleet.node("b");
@@ -50,7 +50,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_locked_manager_is_seen_as_such_and_unlocked_with_a_key_that_is_written_nowhere() throws Exception {
+    void a_locked_manager_is_detected_and_unlocked_without_leaking_the_key() throws Exception {
         Fleet fleet = autolocked();
         Replan b = new Replan(fleet.world, fleet.node, B, UNLOCKED);
         fleet.engine("b").restart();
@@ -70,7 +70,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_manager_that_missed_a_new_key_is_told_how_to_join_again_and_does() throws Exception {
+    void a_manager_that_missed_a_key_rotation_fails_with_advice_and_can_be_replaced() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
         Entries rotated = Entries.NONE
@@ -92,25 +92,25 @@ class LocalStatesTest {
     }
 
     @Test
-    void when_every_manager_is_locked_each_is_named_with_what_to_type() throws Exception {
+    void reports_the_unlock_command_when_every_manager_is_locked() throws Exception {
         Fleet fleet = autolocked();
         List.of("a", "b", "c").forEach(name -> fleet.engine(name).restart());
         assertThat(fleet.world.look(fleet.node, B, Optional.of(UNLOCKED)))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("type skep swarm unlock"));
+                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("run `skep swarm unlock`"));
     }
 
     @Test
-    void a_manager_that_somebody_elses_autolock_locked_is_no_change_but_a_question() throws Exception {
+    void a_manager_locked_by_unmanaged_autolock_is_unreachable_with_advice() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
         assertThat(fleet.look(B, "manager"))
                 .isInstanceOfSatisfying(
-                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("write autolock = true"));
+                        Observed.Unreachable.class, seen -> assertThat(seen.why()).contains("Set autolock = true"));
     }
 
     @Test
-    void a_locked_manager_can_be_destroyed_and_unlocked_by_a_topology_that_turns_autolock_off() throws Exception {
+    void a_locked_manager_can_be_destroyed_or_unlocked_by_a_topology_that_disables_autolock() throws Exception {
         Fleet fleet = autolocked();
         fleet.engine("b").restart();
         RefreshTarget gone = new RefreshTarget(B, Optional.empty(), Optional.of(MANAGER), fleet.world.outputs(B));
@@ -123,7 +123,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void nobody_is_asked_for_the_key_before_an_engine_that_is_down_is_started() {
+    void the_unlock_key_is_not_checked_before_a_stopped_engine_is_started() {
         Address engine = Address.of("engine", "b");
         Change.Update node = new Change.Update(B, UNLOCKED, UNLOCKED, List.of());
         FakePlanContext silent = Fleet.staying().saw(Cluster.ADDRESS, new Observed.Unreachable("no manager answers"));
@@ -138,7 +138,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_changed_engine_is_followed_by_a_look_whether_its_manager_is_locked() {
+    void an_engine_change_is_followed_by_unlocking_its_manager() {
         Change engine = new Change.Update(Address.of("engine", "b"), Entries.NONE, Entries.NONE, List.of());
         NodeType node = new NodeType(_ -> List.of());
         var following = node.following(UNLOCKED, engine);
@@ -156,7 +156,7 @@ class LocalStatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"error", "inactive", "pending"})
-    void a_host_that_lost_its_place_leaves_what_is_left_and_joins_again(String state) throws Exception {
+    void a_host_that_lost_its_membership_leaves_and_rejoins(String state) throws Exception {
         Fleet fleet = three();
         String before = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.engine("b").member().become(state, "", null);
@@ -175,7 +175,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_certificate_that_ended_while_a_host_was_off_is_a_reason_to_join_again() throws Exception {
+    void a_node_whose_certificate_expired_while_it_was_off_rejoins() throws Exception {
         Fleet fleet = three();
         fleet.engine("c").member().inTrouble("error", "x509: certificate has expired or is not yet valid");
         assertThat(new Replan(fleet.world, fleet.node, C, MANAGER).differences(MANAGER))
@@ -187,7 +187,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_node_that_the_managers_do_not_know_any_more_leaves_and_joins_again() throws Exception {
+    void a_node_that_the_managers_no_longer_know_leaves_and_rejoins() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.swarmOf("a").removeByHand("nodes", id);
@@ -201,7 +201,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_host_that_cannot_tell_does_not_leave_while_the_managers_hear_of_the_node() throws Exception {
+    void a_host_without_a_node_id_does_not_leave_while_the_node_is_ready() throws Exception {
         Fleet fleet = new Fleet("a", "b", "z").formed("a=manager", "b=worker");
         String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.world.with("b", "10.0.0.99", fleet.engine("z"));
@@ -212,7 +212,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void a_manager_whose_host_has_another_address_by_now_joins_again_with_it() throws Exception {
+    void a_manager_whose_host_address_changed_rejoins_with_the_new_address() throws Exception {
         Fleet fleet = three();
         fleet.world.with("b", "10.0.0.77", fleet.engine("b"));
         Command ask = Command.reading("ip", "-o", "addr", "show");
@@ -230,7 +230,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void an_address_that_is_still_one_of_the_hosts_is_fine_and_so_is_a_host_that_does_not_tell() throws Exception {
+    void no_drift_if_the_host_still_has_the_address_or_cannot_list_its_addresses() throws Exception {
         Fleet fleet = three();
         fleet.world.with("b", "198.51.100.7", fleet.engine("b"));
         Replan b = new Replan(fleet.world, fleet.node, B, MANAGER);
@@ -248,7 +248,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void labels_of_others_go_where_the_topologys_are_exclusive() throws Exception {
+    void exclusive_removes_unmanaged_labels() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.swarmOf("a")
@@ -272,7 +272,7 @@ class LocalStatesTest {
     }
 
     @Test
-    void the_last_node_that_joins_makes_the_tokens_anew_where_that_is_asked_for() throws Exception {
+    void rotate_after_join_rotates_the_tokens_after_the_last_join() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager");
         String before = fleet.swarmOf("a").token("worker");
         Entries worker = Fleet.spec("worker");

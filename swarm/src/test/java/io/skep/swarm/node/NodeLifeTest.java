@@ -41,7 +41,7 @@ class NodeLifeTest {
     private static final Address C = Fleet.node("c");
 
     @Test
-    void a_node_that_a_broken_off_run_made_a_manager_is_demoted_where_it_is_to_be_a_worker() {
+    void a_worker_that_an_interrupted_run_joined_as_a_manager_is_demoted() {
         FakePlanContext planned =
                 Fleet.staying().saw(Fleet.node("a"), new Observed.Present(Fleet.spec("manager"), Entries.NONE));
 
@@ -56,7 +56,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void one_that_is_demoted_is_no_manager_any_more_when_its_engine_is_changed() {
+    void a_manager_is_demoted_before_its_engine_is_changed() {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         Change.Update demotion = new Change.Update(A, Fleet.spec("manager"), Fleet.spec("worker"), List.of());
 
@@ -72,7 +72,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_worker_joins_with_a_token_that_stays_in_one_request() throws Exception {
+    void the_join_token_appears_only_in_the_join_request() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
 
         assertThat(fleet.engine("b").requests())
@@ -94,7 +94,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void joining_twice_joins_once() throws Exception {
+    void joining_is_idempotent() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.run(fleet.join(B, "worker"));
         fleet.world.forget(B);
@@ -105,7 +105,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_token_of_another_authority_is_refused_without_quoting_it() throws Exception {
+    void rejects_a_token_from_another_ca_without_printing_it() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         Entries tampered = fleet.world.outputs(Cluster.ADDRESS).with("ca_digest", Values.text("0".repeat(50)));
         FakeSwarmContext world = new FakeSwarmContext(Fleet.OURS) {
@@ -126,7 +126,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_node_is_seen_with_what_was_asked_for() throws Exception {
+    void a_node_is_observed_with_the_configured_values() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
         assertThat(seen.values()).isEqualTo(Fleet.spec("worker"));
@@ -135,7 +135,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void labels_of_others_stay_and_those_no_longer_wanted_go() throws Exception {
+    void keeps_unmanaged_labels_and_removes_labels_dropped_from_the_topology() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String id = Values.textOf(fleet.world.outputs(A), "node_id").orElseThrow();
         fleet.swarmOf("a")
@@ -159,7 +159,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_removed_worker_is_drained_leaves_and_its_entry_goes() throws Exception {
+    void a_removed_worker_is_drained_leaves_and_is_deleted() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.run(fleet.removal(B, "worker"));
 
@@ -176,7 +176,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_demoted_manager_leaves_when_it_has_learnt_of_it() throws Exception {
+    void a_demoted_manager_leaves_only_after_it_learns_of_the_demotion() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.engine("b").member().unaware(true);
         List<Step> steps = fleet.removal(B, "manager");
@@ -194,7 +194,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_join_that_was_broken_off_and_is_pending_is_waited_for() throws Exception {
+    void waits_for_an_interrupted_join_that_is_still_pending() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.engine("b").member().inTrouble("pending", "");
         assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
@@ -205,7 +205,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_join_that_was_broken_off_and_failed_is_left_by_force_and_made_again() throws Exception {
+    void a_host_whose_interrupted_join_failed_is_forced_to_leave_and_rejoins() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.engine("b").member().inTrouble("error", "context deadline exceeded");
         assertThat(fleet.world.look(fleet.node, B, Optional.empty())).isEqualTo(new Observed.Absent());
@@ -216,7 +216,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void removing_twice_does_no_harm() throws Exception {
+    void removing_is_idempotent() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.run(fleet.removal(B, "worker"));
         fleet.world.run(fleet.removal(B, "worker"));
@@ -224,7 +224,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_node_whose_host_is_gone_is_seen_as_not_joined_and_its_entry_is_removed() throws Exception {
+    void a_node_whose_host_is_gone_is_observed_as_not_joined_and_is_removed() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.engine("b").silence();
         fleet.world.vanish("b");
@@ -236,7 +236,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_host_that_does_not_answer_proves_nothing_about_its_node() throws Exception {
+    void a_node_on_an_unreachable_host_still_counts_as_joined() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.silence("b");
         Observed.Present seen = (Observed.Present) fleet.look(B, "worker");
@@ -244,7 +244,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_node_that_left_by_hand_is_made_anew_and_leaves_no_ghost() throws Exception {
+    void a_node_that_left_manually_is_replaced_without_an_orphaned_entry() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String old = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.engine("b").member().become("inactive", "", null);
@@ -260,7 +260,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_node_whose_entry_was_removed_by_force_leaves_and_joins_anew() throws Exception {
+    void a_node_whose_entry_was_force_removed_leaves_and_rejoins() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String id = Values.textOf(fleet.world.outputs(B), "node_id").orElseThrow();
         fleet.engine("b").silence();
@@ -277,7 +277,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_host_in_a_swarm_of_others_is_foreign_and_is_not_touched() throws Exception {
+    void a_host_in_another_swarm_is_foreign_and_is_left_unchanged() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         FakeSwarmContext theirs = new FakeSwarmContext(new Ownership("theirs", "another")).with("b", "10.0.0.11", fleet.engine("b"));
         theirs.run(List.of(new InitSwarm(Cluster.ADDRESS, B.as("host"), Entries.NONE, Entries.NONE)));
@@ -286,14 +286,14 @@ class NodeLifeTest {
         assertThat(fleet.world.look(fleet.node, B, Optional.empty()))
                 .isInstanceOfSatisfying(
                         Observed.Foreign.class,
-                        foreign -> assertThat(foreign.why()).contains("b is in a swarm that skep did not make"));
+                        foreign -> assertThat(foreign.why()).contains("b is in a swarm that skep did not create"));
         assertThatThrownBy(() -> fleet.world.run(fleet.join(B, "worker")))
                 .hasMessageContaining("docker swarm leave --force");
         assertThat(fleet.engine("b").writes()).hasSize(before);
     }
 
     @Test
-    void a_host_that_was_removed_while_it_was_cut_off_leaves_what_is_left_and_joins_anew() throws Exception {
+    void a_host_that_was_removed_while_unreachable_leaves_and_rejoins() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.engine("b").silence();
         fleet.world.run(fleet.removal(B, "worker"));
@@ -309,7 +309,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_host_that_was_removed_while_it_was_cut_off_may_know_a_manager_that_was_demoted_since() throws Exception {
+    void a_stale_member_is_detected_even_if_one_of_its_managers_was_demoted() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=worker");
         fleet.engine("c").silence();
         fleet.world.run(fleet.removal(C, "worker"));
@@ -321,7 +321,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void what_a_broken_off_join_left_goes_also_where_its_host_is_gone_and_not_wanted_any_more() throws Exception {
+    void an_orphaned_entry_is_removed_even_if_its_host_is_gone_and_not_in_the_topology() throws Exception {
         Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.engine("b").silence();
 
@@ -338,7 +338,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void what_a_broken_off_join_left_goes_also_where_a_new_leader_does_not_know_yet_that_it_is_down() throws Exception {
+    void an_orphaned_entry_is_removed_once_a_new_leader_knows_it_is_down() throws Exception {
         Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.engine("b").silence();
         fleet.swarmOf("a").forgetStates(5);
@@ -350,7 +350,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_node_of_the_same_name_stays_where_a_new_leader_comes_to_hear_of_it() throws Exception {
+    void a_node_with_the_same_name_is_kept_if_a_new_leader_finds_it_ready() throws Exception {
         Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.swarmOf("a").forgetStates(5);
 
@@ -360,17 +360,20 @@ class NodeLifeTest {
     }
 
     @Test
-    void nothing_is_removed_while_the_managers_never_come_to_know() throws Exception {
+    void nothing_is_removed_while_the_node_status_stays_unknown() throws Exception {
         Fleet fleet = withUnrecordedJoinOfLostHost();
         fleet.swarmOf("a").forgetStates(Integer.MAX_VALUE);
 
         assertThatThrownBy(() -> fleet.world.run(List.of(new RemoveBrokenJoin(B))))
-                .hasMessageContaining("do not know yet whether an earlier node of b is down");
+                .hasMessageContaining("do not know yet whether a previous node of b is down");
 
         assertThat(fleet.swarmOf("a").objects("nodes")).hasSize(2);
     }
 
-    /** The host b is gone for skep; an engine of its name goes on until it is silenced. */
+    /**
+     * Returns a fleet in which skep considers host b gone, while an engine with its name keeps running until it is
+     * silenced.
+     */
     private static Fleet withUnrecordedJoinOfLostHost() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.world.run(List.of(new JoinNode(B, Fleet.spec("worker"))));
@@ -380,7 +383,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_host_that_only_starts_again_is_waited_for_before_it_is_passed_over() throws Exception {
+    void waits_for_a_rebooting_host_instead_of_skipping_it() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.engine("b").silence();
         fleet.world.everyPause(() -> fleet.engine("b").wake());
@@ -391,7 +394,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void one_that_came_unrecorded_is_recognised_or_demoted_before_its_engine_is_changed() {
+    void an_unstored_node_is_identified_or_demoted_before_its_engine_is_changed() {
         Change engine = new Change.Update(Address.of("engine", "a"), Entries.NONE, Entries.NONE, List.of());
         FakePlanContext planned = Fleet.staying().changes(new Change.Create(A, Fleet.spec("manager"), true));
         NodeType node = new NodeType(_ -> List.of());
@@ -409,7 +412,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_worker_of_managers_that_are_not_ours_is_foreign() throws Exception {
+    void a_worker_of_unknown_managers_is_foreign() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         Fleet theirs = new Fleet("x");
         FakeSwarmContext world = new FakeSwarmContext(new Ownership("theirs", "another"))
@@ -423,28 +426,28 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_locked_engine_is_named_with_its_own_words() throws Exception {
+    void the_error_for_a_locked_engine_includes_the_engine_message() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager");
         fleet.engine("b").member().inTrouble("locked", "Swarm is encrypted and needs to be unlocked");
         assertThatThrownBy(() -> fleet.world.run(fleet.join(B, "worker")))
-                .hasMessageContaining("b: it is in another swarm (locked: Swarm is encrypted");
+                .hasMessageContaining("b: the host is in another swarm (locked: Swarm is encrypted");
     }
 
     @Test
-    void without_any_manager_that_answers_a_recorded_node_is_unreachable() throws Exception {
+    void a_stored_node_is_unreachable_if_no_manager_responds() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.silence("a");
         assertThat(fleet.look(B, "worker")).isInstanceOf(Observed.Unreachable.class);
     }
 
     @Test
-    void on_a_fresh_host_a_node_is_absent_without_asking_anybody() throws Exception {
+    void a_node_on_a_new_host_is_absent_without_any_request() throws Exception {
         Fleet fleet = new Fleet("a");
         assertThat(fleet.world.look(fleet.node, C, Optional.empty())).isEqualTo(new Observed.Absent());
     }
 
     @Test
-    void another_manager_is_asked_when_the_first_does_not_answer() throws Exception {
+    void uses_another_manager_when_the_first_does_not_respond() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.engine("a").silence();
         fleet.world.run(List.of(new ApplyNodeSettings(
@@ -466,7 +469,7 @@ class NodeLifeTest {
     }
 
     @Test
-    void a_swarm_with_services_of_others_is_not_ended() throws Exception {
+    void a_swarm_with_unmanaged_services_is_not_dissolved() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         new EngineApi("a", fleet.engine("a"))
                 .post(
@@ -475,12 +478,12 @@ class NodeLifeTest {
                                 "{\"Name\":\"theirs\",\"TaskTemplate\":{\"ContainerSpec\":{\"Image\":\"x\"}},\"Mode\":{\"Replicated\":{\"Replicas\":1}}}"));
         assertThatThrownBy(() -> fleet.world.run(
                         fleet.node.steps(new Change.Delete(A, Fleet.spec("manager"), "destroy"), new FakePlanContext())))
-                .hasMessageContaining("services that skep neither made nor took up run in it: theirs");
+                .hasMessageContaining("it runs services that skep does not manage: theirs");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
     }
 
     @Test
-    void a_swarm_whose_services_were_all_taken_up_is_ended() throws Exception {
+    void a_swarm_with_only_imported_services_is_dissolved() throws Exception {
         Fleet fleet = new Fleet("a").formed("a=manager");
         String id = fleet.swarmOf("a")
                 .makeByHand("services", EngineJson.object().put("Name", "taken"));

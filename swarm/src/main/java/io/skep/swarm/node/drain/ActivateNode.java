@@ -12,7 +12,10 @@ import io.skep.swarm.node.model.PreDrainSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Has a node take tasks again, and waits until the managers show it as ready. What a drain that was broken off left behind goes. */
+/**
+ * Sets a node's availability to active and waits until the managers report it as ready. Also removes any surge tasks
+ * that an interrupted drain left behind.
+ */
 public record ActivateNode(Address address) implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -24,7 +27,7 @@ public record ActivateNode(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Have " + address.label() + " take tasks";
+        return "Activate " + address.label();
     }
 
     @Override
@@ -34,7 +37,7 @@ public record ActivateNode(Address address) implements Step {
         TaskEvacuation.set(world, id, "active");
         world.poll(
                 LIMIT,
-                address.label() + " will take tasks, but the managers do not show it as ready",
+                address.label() + " is now active, but the managers did not report it as ready",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))
                         .filter(entry -> NodeDocument.state(entry).equals("ready")));
         return PreDrainSnapshot.nothing().overlaidWith(ManualDrain.not());

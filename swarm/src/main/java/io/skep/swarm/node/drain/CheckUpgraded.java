@@ -21,19 +21,19 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The gate between one node whose engine was away and the next: every task that is meant to run on it runs, and every service has its tasks that had
- * them before, and overlays carry packets where they did. Fails where the engine had to be taken back to its former version; the node takes tasks again by then.
+ * Checks a node after an engine outage, before the upgrade moves on to the next node. Every task assigned to the node
+ * must run, every service that had all its tasks must have them again, and overlay networking must work if it did
+ * before. Fails if the engine was rolled back to its previous version; the node accepts tasks again by then.
  *
- * @param observe how long that must stay so, {@code 10s}; empty for one look
+ * @param observe how long to wait before checking a second time, such as {@code 10s}; empty to check only once
  */
 public record CheckUpgraded(Address address, String observe) implements Step {
 
-    /** The output of an engine that says why it was taken back to the version before. */
+    /** The engine output that explains why the engine was rolled back to its previous version. */
     static final String HELD_BACK = "held_back";
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final String NEXT = ". Nothing more is upgraded. Mend it, or write what was there before in the"
-            + " topology to go back, and run skep apply";
+    private static final String NEXT = ". The upgrade has stopped. Fix the problem, or revert the change in the" + " topology to roll back, then run `skep apply`";
 
     @Override
     public Address target() {
@@ -42,7 +42,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
 
     @Override
     public String title() {
-        return "Check " + address.label() + " with its restarted engine";
+        return "Check " + address.label() + " after its engine restart";
     }
 
     @Override
@@ -56,8 +56,7 @@ public record CheckUpgraded(Address address, String observe) implements Step {
                 Values.textOf(world.outputs(address.as("engine")), HELD_BACK).orElse("");
         if (!why.isEmpty()) {
             throw new UserError(
-                    why + ". The node takes tasks again. Nothing more is upgraded. Mend the cause, or write the"
-                            + " version from before in the topology, and run skep apply");
+                    why + ". The node accepts tasks again. The upgrade has stopped. Fix the cause, or set the" + " previous version in the topology, then run `skep apply`");
         }
         String id = NodeDocument.requiredId(world, address);
         settle(world, id);
@@ -69,8 +68,8 @@ public record CheckUpgraded(Address address, String observe) implements Step {
         if (overlayCarried(world)) {
             world.say(
                     OverlayProbe.from(world, address) == OverlayProbe.Outcome.CARRIED
-                            ? "note: overlays carry packets to and from " + address.label()
-                            : "warning: no other node answers " + address.label() + " through an overlay just now");
+                            ? "note: overlay traffic flows to and from " + address.label()
+                            : "warning: no other node currently responds to " + address.label() + " over the overlay network");
         }
         return PreDrainSnapshot.nothing();
     }
@@ -79,12 +78,12 @@ public record CheckUpgraded(Address address, String observe) implements Step {
         try {
             world.poll(
                     LIMIT,
-                    address.label() + ": the services are not what they were",
+                    address.label() + ": the services did not recover",
                     () -> wrong(world, id).isEmpty() ? Optional.of(true) : Optional.empty());
         } catch (RemoteException late) {
             throw wrong(world, id)
                     .map(wrong -> new RemoteException(
-                            address.label() + " had its engine restarted, and then " + wrong + NEXT, false, late))
+                            "after the engine restart on " + address.label() + ", " + wrong + NEXT, false, late))
                     .orElse(late);
         }
     }
@@ -97,11 +96,11 @@ public record CheckUpgraded(Address address, String observe) implements Step {
             boolean meant = task.path("DesiredState").asString("").equals("running")
                     && !lacked(before, task.path("ServiceID").asString(""));
             if (meant && !ReplicaStatus.runs(task)) {
-                return Optional.of("a task on it is " + ReplicaStatus.shown(task));
+                return Optional.of("a task on the node is " + ReplicaStatus.shown(task));
             }
         }
         if (overlayCarried(world) && OverlayProbe.from(world, address) == OverlayProbe.Outcome.CUT) {
-            return Optional.of("overlays carry nothing between it and the other nodes (skep doctor tries their ports)");
+            return Optional.of("no overlay traffic flows between it and the other nodes (run `skep doctor` to test their ports)");
         }
         return ReplicaWaiter.now(world).stream()
                 .filter(ReplicaStatus::lacking)

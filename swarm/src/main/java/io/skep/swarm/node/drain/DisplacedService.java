@@ -31,22 +31,23 @@ record DisplacedService(ReplicaStatus status, JsonNode spec) {
         return displaced;
     }
 
-    /** Why the service would have fewer tasks if only these nodes were left. */
+    /**
+     * Returns why the service would lose tasks if only the given nodes remained, or empty if they have enough capacity.
+     */
     Optional<String> refusal(List<ObjectNode> remaining) {
         Placement placing = Placement.of(spec);
         long capacity = placing.most(remaining);
         return capacity < Math.min(status.total(), status.replicas())
-                ? Optional.of("service " + status.name() + " needs " + status.replicas()
-                        + " tasks, and the other nodes take no more than " + capacity + placing.shown())
+                ? Optional.of("service " + status.name() + " needs " + status.replicas() + " tasks, but the other nodes can run at most " + capacity + placing.shown())
                 : Optional.empty();
     }
 
-    /** Why draining these nodes would stop tasks of the service for good. */
+    /** Returns why draining these nodes would permanently stop tasks of the service, or empty if it would not. */
     Optional<String> loss(Collection<String> nodeIds) {
         return nodeIds.stream().flatMap(node -> status.lossOn(node).stream()).findFirst();
     }
 
-    /** Present if its tasks would move to one of these nodes and leave data behind. */
+    /** Returns a warning if the service's tasks would move to one of the remaining nodes and leave data behind. */
     Optional<Diagnostic> warning(List<ObjectNode> remaining) {
         LocalVolumes volumes = LocalVolumes.of(spec);
         return volumes.isEmpty() || Placement.of(spec).eligible(remaining).isEmpty()

@@ -16,11 +16,11 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Takes the tasks off a node whose engine is to be changed, and waits until they run elsewhere. A manager goes only where the others are a
- * majority without it. Services that may have one task more have it before theirs are stopped; where no node takes it, nothing is drained
- * and this fails.
+ * Drains a node whose engine is about to be changed, and waits until its tasks run elsewhere. A manager is drained only
+ * if the other managers have a quorum without it. Services that may surge start their extra tasks before the node's
+ * tasks are stopped. If no other node can run those, the step fails without draining.
  *
- * @param surge which services may have more, as {@link io.skep.swarm.cluster.UpgradePolicy} says it
+ * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
  */
 public record DrainForUpgrade(Address address, String surge) implements Step {
 
@@ -31,7 +31,7 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
 
     @Override
     public String title() {
-        return "Drain " + address.label() + " for its engine";
+        return "Drain " + address.label() + " before its engine restarts";
     }
 
     @Override
@@ -59,7 +59,7 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
         }
         List<ObjectNode> nodes = Managers.act(world, manager -> manager.list(ApiPath.to("/nodes")));
         if (nodes.size() == 1) {
-            world.say(address.label() + " is the only node: its tasks stop while its engine is changed");
+            world.say(address.label() + " is the only node, so its tasks stop while its engine is changed");
             return Entries.NONE;
         }
         List<String> losses = TaskEvacuation.losses(world, id.get());
@@ -70,10 +70,9 @@ public record DrainForUpgrade(Address address, String surge) implements Step {
         }
         new TaskEvacuation(address, surge, DrainReason.ENGINE)
                 .make(world, id.get(), PreDrainSnapshot.required(world, address))
-                .forEach(each -> world.say("warning: service " + each.shown() + " until " + address.label()
-                        + " is back: no other node takes its tasks"));
+                .forEach(each -> world.say("warning: service " + each.shown() + " until " + address.label() + " is back, because no other node can run its tasks"));
         if (NodeDocument.manager(entry.get())) {
-            // Another manager may have gone away meanwhile.
+            // Check again, because another manager may have become unreachable during the drain.
             Quorum.spared(world, address.label(), id.get());
         }
         return Entries.NONE;

@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Drains a node because somebody typed that, and waits until its tasks run elsewhere. Where the tasks of a service find no other node, it is
- * as available as before and this fails, unless that is accepted. Noted in the node's outputs, so that a plan can say who drained it.
+ * Drains a node at the user's request and waits until its tasks run elsewhere. If a service's tasks cannot be scheduled
+ * on another node, the step restores the node's availability and fails, unless the user accepted that. The drain is
+ * stored in the node's outputs, so that a plan can explain why the node is drained.
  *
- * @param surge which services may have more tasks meanwhile, as {@link io.skep.swarm.cluster.UpgradePolicy} says it
- * @param homeless {@link #REFUSED} or {@link #ACCEPTED}
+ * @param surge which services may start extra tasks, as defined by {@link io.skep.swarm.cluster.UpgradePolicy}
+ * @param homeless whether unschedulable tasks are {@link #REFUSED} or {@link #ACCEPTED}
  */
 public record DrainManually(Address address, String surge, String homeless) implements Step {
 
@@ -65,16 +66,12 @@ public record DrainManually(Address address, String surge, String homeless) impl
                     address.label() + " was not drained: " + String.join("; ", losses) + ". " + TaskEvacuation.LOSS_ADVICE,
                     TaskEvacuation.REFUSED);
         }
-        losses.forEach(loss -> world.say("warning: " + loss + ". docker service update --force starts them again"));
+        losses.forEach(loss -> world.say("warning: " + loss + ". Run `docker service update --force` to start them again"));
         List<ReplicaStatus> lost = new TaskEvacuation(address, surge, DrainReason.DRAIN).make(world, id, before);
         if (!lost.isEmpty() && homeless.equals(REFUSED)) {
             TaskEvacuation.set(world, id, before.availability());
             throw new ConvergenceException(
-                    address.label() + " takes tasks as before, since no other node takes them: "
-                            + lost.stream()
-                                    .map(each -> "service " + each.shown())
-                                    .collect(Collectors.joining(", "))
-                            + ". Make room for them, or type skep drain with -force, which leaves them waiting",
+                    address.label() + " was restored to its previous availability, because no other node can run its tasks: " + lost.stream().map(each -> "service " + each.shown()).collect(Collectors.joining(", ")) + ". Add capacity for them, or run `skep drain` with -force to leave them pending",
                     TaskEvacuation.REFUSED);
         }
         lost.forEach(

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Takes the tasks off a node and waits until none runs on it; a node that is down has none, and the last one keeps its own. */
+/**
+ * Drains a node and waits until no task runs on it. A node that is down counts as having no tasks, and the swarm's last
+ * node is not drained.
+ */
 public record DrainNode(Address address) implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -53,7 +56,7 @@ public record DrainNode(Address address) implements Step {
         if (drained) {
             world.poll(
                     LIMIT,
-                    address.label() + ": tasks still run on it",
+                    address.label() + ": the node's tasks did not stop",
                     () -> Managers.once(world, manager -> idle(manager, id.get())));
         }
         return Entries.NONE;
@@ -61,7 +64,7 @@ public record DrainNode(Address address) implements Step {
 
     private static boolean drain(EngineApi manager, String id) throws RemoteException, InterruptedException {
         Optional<ObjectNode> entry = manager.find(NodeDocument.route(id));
-        // Only a manager can be the last node; thousands of workers need not ask for all nodes each.
+        // Only a manager can be the last node. This saves thousands of workers from each listing all nodes.
         if (entry.isEmpty()
                 || (NodeDocument.manager(entry.get())
                         && manager.list(ApiPath.to("/nodes")).size() == 1)) {

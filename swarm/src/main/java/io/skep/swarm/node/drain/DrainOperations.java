@@ -24,12 +24,13 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The operations that take tasks off nodes and let them have tasks again.
+ * Plans the operations that drain nodes and activate them again.
  *
- * @param nodes what the managers tell of all nodes
- * @param chosen the ids of the nodes that are meant, by their addresses of kind {@code node}
- * @param refusals why these cannot all be drained and every service keep its tasks, as sentences; empty where they can
- * @param warnings about the data that tasks would leave behind on these nodes
+ * @param nodes all nodes as the managers report them
+ * @param chosen the IDs of the selected nodes, by their addresses of kind {@code node}
+ * @param refusals the reasons why draining all selected nodes would leave a service short of tasks; empty if it would
+ *     not
+ * @param warnings warnings about the data that tasks would leave behind on the selected nodes
  */
 public record DrainOperations(
         List<ObjectNode> nodes, SortedMap<Address, String> chosen, List<String> refusals, List<Diagnostic> warnings) {
@@ -39,10 +40,10 @@ public record DrainOperations(
         warnings = List.copyOf(warnings);
     }
 
-    /** Looks at the swarm for these hosts; fails where no manager answers. */
+    /** Reads the swarm to assess draining these hosts. Fails if no manager responds. */
     public static DrainOperations of(ReadContext window, Collection<Address> hosts) throws RemoteException, InterruptedException {
         EngineReader manager = switch (Managers.find(window)) {
-            case Managers.Found.Gone() -> throw new UserError("There is no swarm, and so no node to drain.");
+            case Managers.Found.Gone() -> throw new UserError("There is no swarm, so there is no node to drain.");
             case Managers.Found.Silent(String why, var _) -> throw new RemoteException(why, true);
             case Managers.Found.Reached reached -> reached.engine();
         };
@@ -51,11 +52,11 @@ public record DrainOperations(
             chosen.put(
                     host.as("node"),
                     NodeDocument.recordedId(window, host.as("node"))
-                            .orElseThrow(() -> new UserError(host.label() + " is no node of the swarm.")));
+                            .orElseThrow(() -> new UserError(host.label() + " is not a node of the swarm.")));
         }
         List<ObjectNode> nodes = manager.list(ApiPath.to("/nodes"));
         List<DisplacedService> displaced = DisplacedService.from(manager, window, chosen.values());
-        List<ObjectNode> others = others(nodes, chosen.values());
+        List<ObjectNode> others = excluding(nodes, chosen.values());
         List<String> refusals = alone(nodes, chosen.values())
                 .map(List::of)
                 .orElseGet(() -> displaced.stream()
@@ -70,12 +71,15 @@ public record DrainOperations(
                         .toList());
     }
 
-    /** Which services have more tasks meanwhile, as the swarm's spec says it for upgrades. */
+    /** Returns which services start extra tasks during a drain, taken from the swarm's upgrade policy. */
     public static String surge(Entries swarm) {
         return UpgradePolicy.of(swarm).surge();
     }
 
-    /** Those that are not as available as this word says ({@code active drain}), or of which an earlier run is not done. */
+    /**
+     * Returns the selected nodes that do not have the given availability ({@code active} or {@code drain}), or on which
+     * an earlier run is unfinished.
+     */
     public List<Address> others(String availability, ReadContext window) {
         return chosen.entrySet().stream()
                 .filter(each -> PreDrainSnapshot.in(window.outputs(each.getKey())).isPresent()
@@ -90,9 +94,9 @@ public record DrainOperations(
     }
 
     /**
-     * Drains nodes, one after the other.
+     * Returns the steps that drain the nodes one at a time.
      *
-     * @param force whether services may lack tasks for it
+     * @param force whether to drain even if services end up short of tasks
      */
     public static List<Step> drain(List<Address> nodes, String surge, boolean force) {
         List<Step> steps = new ArrayList<>();
@@ -103,19 +107,21 @@ public record DrainOperations(
         return steps;
     }
 
-    /** Has nodes take tasks again. */
+    /** Returns the steps that make the nodes accept tasks again. */
     public static List<Step> activate(List<Address> nodes) {
         return nodes.stream().<Step>map(ActivateNode::new).toList();
     }
 
-    /** Why no task could run any more without some nodes; empty where others take tasks. */
+    /**
+     * Returns an error message if no task could run without the given nodes, or empty if another node accepts tasks.
+     */
     static Optional<String> alone(List<ObjectNode> nodes, Collection<String> without) {
-        return Placement.taking(others(nodes, without)).isEmpty()
-                ? Optional.of("no other node takes tasks. Have one take them first (skep activate), or add one")
+        return Placement.taking(excluding(nodes, without)).isEmpty()
+                ? Optional.of("no other node accepts tasks. Activate one with `skep activate`, or add a node")
                 : Optional.empty();
     }
 
-    private static List<ObjectNode> others(List<ObjectNode> nodes, Collection<String> without) {
+    private static List<ObjectNode> excluding(List<ObjectNode> nodes, Collection<String> without) {
         return nodes.stream()
                 .filter(node -> !without.contains(node.path("ID").asString("")))
                 .toList();

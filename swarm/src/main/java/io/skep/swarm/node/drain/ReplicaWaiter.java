@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Waiting until services stand as they should, or until it is plain that no node takes their tasks. Used once. */
+/**
+ * Waits until services meet a condition, or until it is clear that no node can run their tasks. Use each instance only
+ * once.
+ */
 final class ReplicaWaiter {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -30,10 +33,10 @@ final class ReplicaWaiter {
     }
 
     /**
-     * Waits until all stand well; gives those that do not and whose tasks find no node. Fails when the time is
-     * over, and for good: to begin again at once would only wait as long once more.
+     * Waits until every service meets the condition, and returns those that do not because their tasks cannot be
+     * scheduled. A timeout is not retryable, because an immediate retry would only wait just as long again.
      *
-     * @param late what has not come about, naming the host
+     * @param late the timeout message, which says what did not happen and names the host
      */
     List<ReplicaStatus> until(String late, Predicate<ReplicaStatus> well) throws RemoteException, InterruptedException {
         try {

@@ -20,12 +20,16 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Notes how the services stand before a node is drained for its engine: what comes afterwards is measured by that. Where an earlier run noted
- * it and left the node drained, that stays, since by now the services may lack what the drain took from them. Changes nothing in the swarm.
+ * Takes a snapshot of the services before a node is drained, as the baseline for later checks. If an earlier run took a
+ * snapshot and left the node drained, that snapshot is kept, because the services may now be missing the tasks that the
+ * drain stopped. Changes nothing in the swarm.
  */
 public record SnapshotServices(Address address) implements Step {
 
-    /** What becomes of a task that is to be: the next one waits as ready while one that failed is not tried again yet. */
+    /**
+     * The desired states of a task that is supposed to run. A replacement task stays ready during the restart delay
+     * after a failure.
+     */
     private static final Set<String> MEANT = Set.of("running", "ready");
 
     @Override
@@ -35,7 +39,7 @@ public record SnapshotServices(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Note how services stand before " + address.label() + " is drained";
+        return "Record the status of services before draining " + address.label();
     }
 
     @Override
@@ -54,14 +58,14 @@ public record SnapshotServices(Address address) implements Step {
                         .filter(earlier -> !earlier.availability().equals(availability))
                         .isPresent();
         if (drained) {
-            world.say(address.label() + " was left drained: services are to be as they were before that");
+            world.say(address.label() + " was left drained by an earlier run. Services must return to their status before that drain");
             return Entries.NONE;
         }
         List<ReplicaStatus> services = Managers.act(world, manager -> ReplicaStatus.of(manager, world));
         services.stream()
                 .filter(ReplicaStatus::lacking)
                 .forEach(each ->
-                        world.say("warning: service " + each.shown() + " before " + address.label() + " is touched"));
+                        world.say("warning: service " + each.shown() + " even before " + address.label() + " is drained"));
         return PreDrainSnapshot.of(
                         id.get(),
                         availability,
@@ -71,7 +75,10 @@ public record SnapshotServices(Address address) implements Step {
                 .outputs();
     }
 
-    /** Services with tasks on the node that do not run there though they should, or are about to be tried again; global ones are found only so. */
+    /**
+     * Returns the IDs of services with a task on the node that should run but does not, or that is waiting to be
+     * restarted. This is the only way to detect degraded global services.
+     */
     private SortedSet<String> notRunningHere(ApplyContext world, String id) throws RemoteException, InterruptedException {
         TreeSet<String> services = new TreeSet<>();
         List<ObjectNode> tasks =
@@ -80,8 +87,7 @@ public record SnapshotServices(Address address) implements Step {
             if (MEANT.contains(task.path("DesiredState").asString("")) && !ReplicaStatus.runs(task)) {
                 String service = task.path("ServiceID").asString("");
                 if (services.add(service)) {
-                    world.say("warning: a task of " + name(world, service) + " on " + address.label() + " is "
-                            + ReplicaStatus.shown(task) + " before the node is touched");
+                    world.say("warning: a task of " + name(world, service) + " on " + address.label() + " is " + ReplicaStatus.shown(task) + " even before the node is drained");
                 }
             }
         }

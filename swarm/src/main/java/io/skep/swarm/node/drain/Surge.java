@@ -11,20 +11,26 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * More tasks for the services of a node that is to be drained, as many as they have there: the swarm itself stops a task before it starts
- * another in its place. Only services that this state made or took up are given any. A label on each says how many are too many, so that an answer that
- * was lost, several nodes at once and a run that was broken off do no harm.
+ * Temporarily scales up the services on a node that is about to be drained, by the number of tasks that each has there.
+ * This is needed because Swarm stops a drained task before it starts the replacement. Only services that this state
+ * created or imported are scaled.
  *
- * @param nodeId the node they leave
- * @param services as they stood before
+ * <p>A label on each service records the number of extra replicas. That makes the operation safe after a lost response
+ * or an interrupted run, and when several nodes are drained at once.
+ *
+ * @param nodeId the ID of the node that is being drained
+ * @param services the status of the services before the surge
  */
 record Surge(String nodeId, List<ReplicaStatus> services) {
 
-    /** Asks for more tasks than the services had, and marks how many; what is marked already has them. */
+    /**
+     * Adds the extra replicas and records their number in a label. A service that already has the label is left
+     * unchanged.
+     */
     void rise(ApplyContext world) throws RemoteException, InterruptedException {
         for (ReplicaStatus each : services) {
             long more = each.on(nodeId);
-            world.say("service " + each.name() + " gets " + more + " more before the node is drained");
+            world.say("scaling up service " + each.name() + " by " + more + " before the node is drained");
             revise(world, each, (replicas, labels) -> {
                 if (labels.has(mark())) {
                     return replicas;
@@ -35,12 +41,15 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
         }
     }
 
-    /** Whether a service is one of those that get more. */
+    /** Returns whether the service is part of this surge. */
     boolean raises(ReplicaStatus now) {
         return services.stream().anyMatch(each -> each.id().equals(now.id()));
     }
 
-    /** Takes away what is marked; of tasks that are too many the swarm stops such as do not run. */
+    /**
+     * Removes the extra replicas that the labels record. When scaling down, Swarm first removes tasks that are not
+     * running.
+     */
     void fall(ApplyContext world) throws RemoteException, InterruptedException {
         for (ReplicaStatus each : services) {
             revise(world, each, (replicas, labels) -> {
@@ -51,7 +60,7 @@ record Surge(String nodeId, List<ReplicaStatus> services) {
         }
     }
 
-    /** What the number of replicas is to be, given what it is; may change the labels. */
+    /** Computes the new replica count from the current one. May also modify the labels. */
     private interface Change {
         long of(long replicas, ObjectNode labels);
     }

@@ -13,21 +13,22 @@ import io.skep.swarm.node.model.ReplicaStatus;
 import java.util.List;
 
 /**
- * How the tasks are taken off a node: services that may have one task more have it before theirs are stopped; where no node takes it,
- * nothing is drained. It ends when as many tasks run elsewhere as ran before.
+ * Moves the tasks off a node. Services that may surge start their extra tasks before the node's tasks are stopped. If
+ * no other node can run those, the node is not drained. The evacuation is complete when as many tasks run elsewhere as
+ * ran before.
  *
- * @param address of the node
- * @param surge which services may have more, as {@link UpgradePolicy} says it
+ * @param address the address of the node
+ * @param surge which services may start extra tasks, as defined by {@link UpgradePolicy}
  */
 public record TaskEvacuation(Address address, String surge, DrainReason purpose) {
 
-    /** How a drain ends that would take tasks from a service and give it none elsewhere. */
+    /** The outcome of a drain that is refused because a service would lose tasks without getting replacements. */
     static final String REFUSED = "refused";
 
     public static final String LOSS_ADVICE =
-            "Change the restart policy and apply that first, or accept the loss with skep drain -force HOST";
+            "Change the restart policy and apply that first, or accept the loss with `skep drain -force HOST`";
 
-    /** Does it; gives the services whose tasks find no other node. */
+    /** Drains the node, and returns the services whose tasks cannot be scheduled on another node. */
     List<ReplicaStatus> make(ApplyContext world, String id, PreDrainSnapshot before) throws RemoteException, InterruptedException {
         leftBehind(world, id).fall(world);
         List<ReplicaStatus> here = Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
@@ -41,18 +42,18 @@ public record TaskEvacuation(Address address, String surge, DrainReason purpose)
         more.fall(world);
         return new ReplicaWaiter(world, purpose)
                 .until(
-                        address.label() + ": its tasks do not run elsewhere",
+                        address.label() + ": the node's tasks did not move to other nodes",
                         now -> now.on(id) == 0 && now.elsewhere(id) >= before.floor(now));
     }
 
-    /** For each service that draining the node would leave short of tasks for good, a sentence that says so. */
+    /** Returns a message for each service that would permanently lose tasks if the node were drained. */
     static List<String> losses(ApplyContext world, String id) throws RemoteException, InterruptedException {
         return Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
                 .flatMap(service -> service.lossOn(id).stream())
                 .toList();
     }
 
-    /** What a run that was broken off gave more and did not take away. */
+    /** Returns the surge that an interrupted run started and did not undo. */
     static Surge leftBehind(ApplyContext world, String id) throws RemoteException, InterruptedException {
         List<ReplicaStatus> marked = Managers.act(world, manager -> ReplicaStatus.of(manager, world)).stream()
                 .filter(each -> each.surges().containsKey(id))
@@ -85,7 +86,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason purpose)
         try {
             List<ReplicaStatus> homeless = new ReplicaWaiter(world, purpose)
                     .until(
-                            address.label() + ": the tasks that are to replace its own do not run",
+                            address.label() + ": the replacements for the node's tasks did not start",
                             now -> !more.raises(now) || now.elsewhere(id) >= before.floor(now));
             if (!homeless.isEmpty()) {
                 throw refused(homeless.getFirst());
@@ -98,10 +99,7 @@ public record TaskEvacuation(Address address, String surge, DrainReason purpose)
     }
 
     private RemoteException refused(ReplicaStatus first) {
-        String words = address.label() + " was not drained: service " + first.name()
-                + " starts new tasks first, and no other node takes one more"
-                + first.homeless().map(why -> " (" + why + ")").orElse("")
-                + purpose.room();
+        String words = address.label() + " was not drained: service " + first.name() + " starts new tasks first, but no other node can run an extra task" + first.homeless().map(why -> " (" + why + ")").orElse("") + purpose.room();
         return switch (purpose) {
             case ENGINE -> new RemoteException(words, false);
             case DRAIN -> new ConvergenceException(words, REFUSED);

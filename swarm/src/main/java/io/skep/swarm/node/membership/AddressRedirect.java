@@ -7,31 +7,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A way around a manager's former address: on the host where it is laid, what goes there arrives where the manager is now. It lasts until the
- * manager tells its own address, or the host starts again. iptables(8), iptables-extensions(8).
+ * Manages an iptables rule that redirects a host's traffic from a manager's stale address to its current one. The rule
+ * lasts until the manager advertises its current address or the host reboots. See iptables(8) and
+ * iptables-extensions(8).
  */
 final class AddressRedirect {
 
     private static final String MARK = "skep-detour";
-    /** iptables waits so many seconds for others that change its tables. */
+    /** How many seconds iptables waits for other processes that are changing its tables. */
     private static final String PATIENCE = "10";
 
     private AddressRedirect() {}
 
-    /** Lays it, unless it is there. */
+    /** Adds the rule unless it already exists. */
     static void lay(Connection host, StaleAddress former) throws RemoteException, InterruptedException {
         if (!host.look(rule("-C", former, false)).ok()) {
             check(host.run(rule("-I", former, true)).ok(), former);
         }
     }
 
-    /** Takes all of them away. */
+    /** Removes all redirect rules from the host. */
     static void end(Connection host) throws RemoteException, InterruptedException {
         for (String tool : List.of("iptables", "ip6tables")) {
-            // Where the kernel or the system has no such tables, there is no rule in them.
+            // If the kernel or the system has no such table, there is no rule to remove.
             for (Command gone : ending(tool, host.look(list(tool)).out())) {
                 if (!host.run(gone).ok()) {
-                    throw new RemoteException("a rule could not be taken away again: " + gone.line(), true);
+                    throw new RemoteException("could not remove an iptables rule: " + gone.line(), true);
                 }
             }
         }
@@ -69,12 +70,15 @@ final class AddressRedirect {
         return command(List.of(tool, "-w", PATIENCE, "-t", "nat", "-S", "OUTPUT"), false);
     }
 
-    /** From the rules as they are listed, which are the words that make them, those that take ours away. */
+    /**
+     * Returns the commands that delete skep's rules, given the output of {@code iptables -S}, which lists each rule as
+     * the arguments that create it.
+     */
     static List<Command> ending(String tool, String listed) {
         List<Command> ending = new ArrayList<>();
         listed.lines().filter(line -> line.contains(MARK)).forEach(line -> {
             List<String> words = new ArrayList<>(List.of(tool, "-w", PATIENCE, "-t", "nat", "-D"));
-            // "-A OUTPUT ...": only words without blanks, as we made it.
+            // Each line is "-A OUTPUT ...". No argument in skep's rules contains a space.
             words.addAll(List.of(line.strip().replace("\"", "").split("\\s+", -1)).stream()
                     .skip(1)
                     .toList());
@@ -91,8 +95,7 @@ final class AddressRedirect {
     private static void check(boolean laid, StaleAddress former) throws RemoteException {
         if (!laid) {
             throw new RemoteException(
-                    "iptables could not lead " + former.told() + " to " + former.now()
-                            + ", where the manager is now; without that the host cannot join",
+                    "iptables could not redirect " + former.told() + " to the manager's current address " + former.now() + ". The host cannot join without this redirect",
                     false);
         }
     }

@@ -16,10 +16,10 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sets a node's labels and availability through a manager; labels of others stay. A worker that is to be a manager is
- * promoted, never the other way round: that is {@link DemoteNode}'s, which guards the quorum.
+ * Sets a node's labels and availability through a manager, and keeps labels that skep does not manage. Promotes a
+ * worker that should be a manager, but never demotes: {@link DemoteNode} does that, because it protects the quorum.
  *
- * @param dropped labels to take away
+ * @param dropped the labels to remove
  */
 public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) implements Step {
 
@@ -32,7 +32,7 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
 
     @Override
     public String title() {
-        return "Set labels and availability of " + address.label();
+        return "Set the labels and availability of " + address.label();
     }
 
     @Override
@@ -45,7 +45,7 @@ public record ApplyNodeSettings(Address address, Entries spec, Entries dropped) 
                         NodeDocument.route(id), NodeDocument.update(id), current -> patch(current, wanted, dropped)));
         return world.poll(
                 LIMIT,
-                address.label() + ": the managers do not show it as ready",
+                address.label() + ": the managers did not report the node as ready",
                 () -> settled(Managers.once(world, manager -> manager.object(NodeDocument.route(id))), wanted)
                         .map(outputs -> outputs.overlaidWith(ManualDrain.undone(world.outputs(address)))));
     }

@@ -6,7 +6,10 @@ import io.skep.plans.remote.RemoteException;
 import io.skep.plans.resource.Address;
 import io.skep.plans.text.value.Value.Entries;
 
-/** Waits until a node whose host was turned on is one again, by its own word and the managers'; a locked one gets its key. */
+/**
+ * Waits until both a restarted host and the managers report that the node is back in the swarm. Unlocks the node if it
+ * is locked.
+ */
 public record AwaitNode(Address address) implements Step {
 
     @Override

@@ -9,8 +9,8 @@ import io.skep.swarm.node.model.NodeDocument;
 import io.skep.swarm.node.model.Quorum;
 
 /**
- * Lets a manager's host be turned off only where the others are a majority without it: another may have gone away since that was asked for.
- * Changes nothing.
+ * Checks that the other managers have a quorum before a manager's host is shut down. Another manager may have become
+ * unreachable since the shutdown was planned. Changes nothing.
  */
 public record CheckQuorum(Address address) implements Step {
 
@@ -21,7 +21,7 @@ public record CheckQuorum(Address address) implements Step {
 
     @Override
     public String title() {
-        return "See that the other managers are a majority without " + address.label();
+        return "Check that the other managers have a quorum without " + address.label();
     }
 
     @Override

@@ -12,8 +12,9 @@ import io.skep.swarm.node.model.Quorum;
 import java.util.Optional;
 
 /**
- * Keeps the only manager of an autolocked swarm from being restarted unless somebody has its key: nobody could tell it afterwards, and the swarm would
- * be lost. It is not enough that this process could remember the key, since it may be killed. Changes nothing.
+ * Prevents the only manager of an autolocked swarm from being restarted unless the user has supplied the unlock key. No
+ * other manager could provide the key afterward, so the swarm would be lost. Keeping the key in memory is not enough,
+ * because this process may be killed. Changes nothing.
  */
 public record CheckUnlockKey(Address address) implements Step {
 
@@ -41,10 +42,7 @@ public record CheckUnlockKey(Address address) implements Step {
             return Entries.NONE;
         }
         throw new RemoteException(
-                address.label() + " is not touched: it is the only manager and would come back locked, and "
-                        + Autolock.VARIABLE + (kept.isEmpty() ? " is not set" : " is not the swarm's key")
-                        + ". Keep what docker swarm unlock-key -q prints there in a safe place, put it into "
-                        + Autolock.VARIABLE + " and run skep apply",
+                address.label() + " was not changed: it is the only manager and would be locked after a restart, and " + Autolock.VARIABLE + (kept.isEmpty() ? " is not set" : " is not the swarm's key") + ". Run `docker swarm unlock-key -q` on the host and store the key safely. Then set " + Autolock.VARIABLE + " to the key and run `skep apply`",
                 false);
     }
 }

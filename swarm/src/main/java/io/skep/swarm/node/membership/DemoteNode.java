@@ -14,17 +14,17 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a manager a worker, where the others keep a majority, and waits until it is none any more.
+ * Demotes a manager to a worker if the remaining managers keep a quorum, and waits until the demotion has taken effect.
  *
- * @param swarm whether the swarm {@link #SWARM_STAYS} or {@link #SWARM_ENDS} with this plan: only then the last manager
- *     is let through, to leave as it is
+ * @param swarm {@link #SWARM_STAYS} or {@link #SWARM_ENDS}. Only if the swarm ends does the step accept the last
+ *     manager, which then leaves without being demoted.
  */
 public record DemoteNode(Address address, String swarm) implements Step {
 
     /** The plan keeps the swarm. */
     public static final String SWARM_STAYS = "stays";
 
-    /** The plan ends the swarm. */
+    /** The plan dissolves the swarm. */
     public static final String SWARM_ENDS = "ends";
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -62,7 +62,7 @@ public record DemoteNode(Address address, String swarm) implements Step {
         }
         return world.poll(
                 LIMIT,
-                address.label() + ": it was demoted and still is a manager",
+                address.label() + ": the demotion did not take effect",
                 () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))
                         .map(entry -> demoted(entry))
                         .orElse(Optional.of(Entries.NONE)));
@@ -71,11 +71,10 @@ public record DemoteNode(Address address, String swarm) implements Step {
     private Entries last(ApplyContext world) throws RemoteException {
         if (swarm.equals(SWARM_STAYS)) {
             throw new RemoteException(
-                    "Refused to demote " + address.label()
-                            + ": it is the only manager, and the swarm would have none. Add another manager first",
+                    "Cannot demote " + address.label() + ": it is the only manager of the swarm. Add another manager first",
                     false);
         }
-        world.say(address.label() + " is the last manager: the swarm ends when it leaves");
+        world.say(address.label() + " is the last manager. The swarm is dissolved when it leaves");
         return Entries.NONE;
     }
 

@@ -11,9 +11,9 @@ import io.skep.swarm.manager.Membership;
 import io.skep.swarm.node.model.NodeDocument;
 
 /**
- * Learns which node a host is, where that was not brought about by a join: its raft log came out of a backup.
+ * Reads the node ID of a host that became a node without joining, because its Raft log was restored from a backup.
  *
- * @param address of the node, whose host is a manager that has a leader
+ * @param address the address of the node, whose host is a manager that has a leader
  */
 public record IdentifyNode(Address address) implements Step {
 
@@ -24,7 +24,7 @@ public record IdentifyNode(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Recognise " + address.label() + " as the node it is now";
+        return "Read the current node ID of " + address.label();
     }
 
     @Override
@@ -32,7 +32,7 @@ public record IdentifyNode(Address address) implements Step {
         EngineApi engine = HostEngines.act(world, address);
         Membership membership = Membership.of(engine);
         if (membership.locked() && NodeDocument.recordedId(world, address).isPresent()) {
-            // It cannot tell before it is unlocked, and has told before.
+            // A locked engine cannot report its node ID, but the ID is already in the state.
             return Entries.NONE;
         }
         return NodeDocument.outputs(engine.object(NodeDocument.route(membership.nodeId())));

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Joins a host to the swarm, unless it is in it already. The token goes from a manager's answer into the body of one request. */
+/**
+ * Joins a host to the swarm unless it is already a member. The join token goes from a manager's response into the body
+ * of a single request, and nowhere else.
+ */
 public record JoinNode(Address address, Entries spec) implements Step {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -42,8 +45,8 @@ public record JoinNode(Address address, Entries spec) implements Step {
         Instant end = world.now().plus(LIMIT);
         Membership before = world.poll(
                 LIMIT.plusSeconds(30),
-                address.label() + ": its engine is still starting its swarm part",
-                // A join that goes on in the background for good is one that failed.
+                address.label() + ": the engine did not finish starting swarm mode",
+                // A join that is still pending in the background after the deadline has failed.
                 () -> Optional.of(Membership.of(engine))
                         .filter(now -> !now.state().equals(Membership.PENDING)
                                 || (now.brokenOff() && world.now().isAfter(end))));
@@ -53,8 +56,7 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         List<StaleAddress> around = before.inactive() ? StaleAddress.all(world) : List.of();
         for (StaleAddress former : around) {
-            world.say(former.node().label() + " tells its former address " + former.told() + "; " + address.label()
-                    + " is led to " + former.now() + " instead");
+            world.say(former.node().label() + " advertises its previous address " + former.told() + ". Redirecting " + address.label() + " to " + former.now());
             AddressRedirect.lay(world.connect(address.as("host")), former);
         }
         if (before.inactive()) {
@@ -62,11 +64,11 @@ public record JoinNode(Address address, Entries spec) implements Step {
         }
         String id = world.poll(
                 LIMIT,
-                address.label() + ": it did not become a member of the swarm",
+                address.label() + ": the host did not become a member of the swarm",
                 () -> joined(Membership.of(engine)));
         Entries outputs =
-                world.poll(LIMIT, address.label() + ": the managers do not show it as ready", () -> ready(world, id));
-        // Meanwhile another that joined may have ended the ways around on all hosts, before this one was laid.
+                world.poll(LIMIT, address.label() + ": the managers did not report the node as ready", () -> ready(world, id));
+        // Another joining node may have removed the redirects from all hosts before this one was added.
         if (!around.isEmpty() && StaleAddress.all(world).isEmpty()) {
             AddressRedirect.end(world.connect(address.as("host")));
         }
@@ -81,23 +83,27 @@ public record JoinNode(Address address, Entries spec) implements Step {
         try {
             engine.post(ApiPath.to("/swarm/join"), invitation.document(addresses, availability));
         } catch (EngineError error) {
-            // The engine goes on trying by itself after its own 20 seconds; whether it gets there is asked below.
+            // After its own 20-second timeout, the engine keeps trying in the background. The caller polls for the
+            // result.
             if (!error.words().contains("continue in the background")) {
                 throw error;
             }
         }
     }
 
-    /** Whether the swarm knows the host; false where it is a member that skep made and a manager has forgotten. */
+    /**
+     * Returns whether the host is an active member of the swarm. Returns false if it must leave and rejoin, because an
+     * earlier join failed or the managers no longer know a node that skep joined.
+     */
     private boolean member(ApplyContext world, EngineApi engine, Membership membership)
             throws RemoteException, InterruptedException {
         if (membership.brokenOff()) {
-            world.say("An earlier join of " + address.label() + " failed; it leaves and joins anew");
+            world.say("An earlier join of " + address.label() + " failed. The host will leave and rejoin");
             return false;
         }
         if (membership.locked() && NodeDocument.recordedId(world, address).isPresent()) {
             throw new RemoteException(
-                    address.label() + ": its engine has started again and is locked; run skep apply, which unlocks it",
+                    address.label() + ": the engine has restarted and is locked. Run `skep apply` to unlock it",
                     false);
         }
         String id = membership.nodeId();
@@ -110,14 +116,13 @@ public record JoinNode(Address address, Entries spec) implements Step {
         boolean ours = !id.isEmpty()
                 && NodeDocument.recordedId(world, address).filter(id::equals).isPresent();
         if (!known && (ours || leftover(world, membership))) {
-            world.say("The swarm has forgotten " + address.label() + "; it leaves and joins anew");
+            world.say("The managers no longer know " + address.label() + ". The host will leave and rejoin");
             return false;
         }
         String trouble = membership.trouble().isEmpty() ? "" : ": " + membership.trouble();
-        String which = known ? "its membership is broken" : "it is in another swarm";
+        String which = known ? "the host's swarm membership is broken" : "the host is in another swarm";
         throw new RemoteException(
-                engine.host() + ": " + which + " (" + membership.state() + trouble
-                        + "); type docker swarm leave --force there and apply again",
+                engine.host() + ": " + which + " (" + membership.state() + trouble + "). Run `docker swarm leave --force` on the host, then run `skep apply` again",
                 false);
     }
 

@@ -16,14 +16,14 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a host needs to join: a token whose certificate authority was checked, and the managers' addresses. */
+/** What a host needs to join the swarm: a join token whose CA digest has been verified, and the managers' addresses. */
 record JoinParameters(JoinToken token, List<String> managers) {
 
     JoinParameters {
         managers = List.copyOf(managers);
     }
 
-    /** Fetches a token for a role from a manager and checks that it leads to the swarm that is recorded. */
+    /** Fetches the join token for a role from a manager, and verifies that it belongs to the swarm in the state. */
     static JoinParameters fetch(ApplyContext world, String role) throws RemoteException, InterruptedException {
         return Managers.act(world, manager -> from(manager, world, role));
     }
@@ -40,7 +40,7 @@ record JoinParameters(JoinToken token, List<String> managers) {
         }
         check(manager, world, token);
         List<String> managers = new ArrayList<>();
-        // Of thousands of nodes only the managers are of interest, and each of those thousands asks this.
+        // List only the managers: a swarm may have thousands of nodes, and each of them makes this request.
         ApiPath route = ApiPath.to("/nodes").filtered(Map.of("role", List.of(NodeDocument.MANAGER)));
         for (ObjectNode entry : manager.list(route)) {
             if (NodeDocument.reachable(entry)) {
@@ -57,14 +57,12 @@ record JoinParameters(JoinToken token, List<String> managers) {
         String expected = Cluster.caDigest(world).orElseGet(() -> Cluster.digest(root));
         if (!token.digest().equals(expected) || !Cluster.digest(root).equals(expected)) {
             throw new RemoteException(
-                    manager.host() + ": its join token belongs to another certificate authority (" + token.digest()
-                            + ") than the swarm's (" + expected
-                            + "); was it rotated just now? Plan again to read the new one",
+                    manager.host() + ": the join token belongs to another certificate authority (" + token.digest() + ") than the swarm's (" + expected + "). The CA may have just been rotated. Run `skep plan` again to read the new one",
                     false);
         }
     }
 
-    /** The body of {@code POST /swarm/join}. */
+    /** Returns the body of {@code POST /swarm/join}. */
     ObjectNode document(NodeAddresses addresses, String availability) {
         ObjectNode document = addresses.document();
         DocumentWriter.list(document, "RemoteAddrs", managers);
@@ -75,6 +73,6 @@ record JoinParameters(JoinToken token, List<String> managers) {
 
     @Override
     public String toString() {
-        return "invitation by " + managers;
+        return "join parameters for managers " + managers;
     }
 }

@@ -3,7 +3,7 @@ package io.skep.swarm.node.membership;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A token that lets a host join, fetched at the moment of use. It has no text form and is written nowhere. */
+/** A swarm join token, fetched just before it is used. It is never stored, and {@code toString} does not reveal it. */
 final class JoinToken {
 
     private static final Pattern FORM = Pattern.compile("SWMTKN-[12]-(?:\\d-)?([0-9a-z]{50})-([0-9a-z]+)");
@@ -16,21 +16,25 @@ final class JoinToken {
         this.digest = digest;
     }
 
-    /** Reads a token; fails with IllegalArgumentException, which does not quote it. */
+    /**
+     * Parses a token.
+     *
+     * @throws IllegalArgumentException if the text is not a join token; the message does not include the text
+     */
     static JoinToken parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("what the manager gave is no join token");
+            throw new IllegalArgumentException("the manager returned an invalid join token");
         }
         return new JoinToken(text, matcher.group(1));
     }
 
-    /** The digest of the certificate authority it was made by. */
+    /** Returns the digest of the certificate authority that the token belongs to. */
     String digest() {
         return digest;
     }
 
-    /** The token itself, for the body of the request. */
+    /** Returns the secret token text, for use in the body of the join request. */
     String reveal() {
         return text;
     }

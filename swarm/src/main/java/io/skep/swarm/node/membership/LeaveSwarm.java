@@ -21,10 +21,11 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes a host leave the swarm. A host that does not answer for long is passed over: its entry is removed all the same. The last
- * manager leaves by force when the swarm ends, unless services that skep neither made nor took up still run in it.
+ * Makes a host leave the swarm. A host that stays unreachable is skipped, and its node entry is removed anyway. When
+ * the swarm is dissolved, the last manager is forced to leave, unless the swarm still runs services that skep neither
+ * created nor imported.
  *
- * @param swarm as in {@link DemoteNode}
+ * @param swarm whether the swarm stays or ends, as in {@link DemoteNode}
  */
 public record LeaveSwarm(Address address, String swarm) implements Step {
 
@@ -50,7 +51,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         boolean another = recorded.filter(before.get().nodeId()::equals).isEmpty();
         boolean unaware = before.get().unaware() && recorded.isPresent() && unheard(world, recorded.get());
         if (another && !unaware) {
-            world.say(address.label() + " is another node now and stays as it is");
+            world.say(address.label() + " is now a different node, so it is left unchanged");
             return Entries.NONE;
         }
         EngineApi engine = HostEngines.act(world, address);
@@ -58,7 +59,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         if (now.manager() && demoted(world, recorded.get())) {
             now = world.poll(
                     LIMIT,
-                    address.label() + ": it was demoted and still takes itself for a manager",
+                    address.label() + ": the demoted node did not stop acting as a manager",
                     () -> Optional.of(Membership.of(engine)).filter(own -> !own.manager()));
         }
         if (now.manager()) {
@@ -69,7 +70,10 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         return Entries.NONE;
     }
 
-    /** Whether no manager hears of the node, so that a host which cannot tell may be it. */
+    /**
+     * Returns whether the managers have lost contact with the node, in which case a host that cannot report its node ID
+     * may be that node.
+     */
     private static boolean unheard(ApplyContext world, String id) throws RemoteException, InterruptedException {
         return Managers.find(world) instanceof Managers.Found.Gone
                 || Managers.act(world, manager -> manager.find(NodeDocument.route(id)))
@@ -77,7 +81,10 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
                         .isEmpty();
     }
 
-    /** Whether the managers know the node as a worker; a demoted node learns of it some seconds later. */
+    /**
+     * Returns whether the managers list the node as a worker. The node itself learns of its demotion a few seconds
+     * later.
+     */
     private static boolean demoted(ApplyContext world, String id) throws RemoteException, InterruptedException {
         return Managers.act(world, manager -> manager.find(NodeDocument.route(id)))
                 .filter(entry -> !entry.has("ManagerStatus") && !NodeDocument.manager(entry))
@@ -88,7 +95,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         Quorum quorum = Quorum.of(engine.list(ApiPath.to("/nodes")), id);
         if (swarm.equals(DemoteNode.SWARM_STAYS) || quorum.left() > 0) {
             throw new RemoteException(
-                    "Refused to make the manager " + address.label() + " leave the swarm before it was demoted", false);
+                    "The manager " + address.label() + " cannot leave the swarm before it is demoted", false);
         }
         List<String> foreign = new ArrayList<>();
         for (ObjectNode service : engine.list(ApiPath.to("/services"))) {
@@ -98,9 +105,7 @@ public record LeaveSwarm(Address address, String swarm) implements Step {
         }
         if (!foreign.isEmpty()) {
             throw new RemoteException(
-                    "Refused to end the swarm on " + address.label()
-                            + ": services that skep neither made nor took up run in it: " + String.join(", ", foreign)
-                            + ". Remove them first (docker service rm)",
+                    "Cannot dissolve the swarm on " + address.label() + ": it runs services that skep does not manage: " + String.join(", ", foreign) + ". Remove them first with `docker service rm`",
                     false);
         }
     }

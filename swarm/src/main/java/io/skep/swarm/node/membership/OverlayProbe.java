@@ -14,15 +14,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Whether overlays carry packets between a node and the others. It needs no task: every engine keeps a network namespace with an address in the overlay
- * of the routing mesh, and from its own a node knocks at a closed port in another's. The refusal has gone both ways.
+ * Tests overlay connectivity between a node and its peers without starting a task. Every engine has a network namespace
+ * with an address in the ingress overlay network. The probe connects from the node's namespace to a closed port in a
+ * peer's. A "connection refused" error proves that packets traveled in both directions.
  */
 public final class OverlayProbe {
     private static final String NAMESPACE = "--net=/var/run/docker/netns/ingress_sbox";
     private static final Pattern INET = Pattern.compile("inet ([0-9.]+)/");
     private static final int PEERS = 3;
 
-    /** Prints the addresses in that namespace, the node's own before the virtual ones of services. */
+    /**
+     * Prints the addresses in the ingress namespace. The node's own address comes before the virtual IPs of services.
+     */
     public static final Command ADDRESS = Command.reading("nsenter", NAMESPACE, "ip", "-4", "-o", "addr", "show", "eth0");
 
     private OverlayProbe() {}
@@ -40,15 +43,15 @@ public final class OverlayProbe {
                 "exec 3<>/dev/tcp/" + address + "/9");
     }
 
-    /** What came of knocking. */
+    /** The result of a probe. */
     public enum Outcome {
         CARRIED,
         CUT,
-        /** No other node has an address to knock at: there is none, or no mesh. */
+        /** No peer has an address to probe, because there is no other node or no routing mesh. */
         UNTRIED
     }
 
-    /** Knocks at a few other nodes that are ready, until one answers. */
+    /** Probes a few other ready nodes until one responds. */
     public static Outcome from(ApplyContext world, Address node) throws RemoteException, InterruptedException {
         Outcome outcome = Outcome.UNTRIED;
         for (Address peer : peers(world, node)) {
@@ -84,7 +87,7 @@ public final class OverlayProbe {
                     .map(found -> found.group(1))
                     .findFirst();
         } catch (RemoteException silent) {
-            world.say("overlays cannot be tried with " + node.label() + ": " + silent.getMessage());
+            world.say("cannot test overlay connectivity with " + node.label() + ": " + silent.getMessage());
             return Optional.empty();
         }
     }

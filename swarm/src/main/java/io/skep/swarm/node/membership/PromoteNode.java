@@ -10,7 +10,7 @@ import io.skep.swarm.node.model.NodeDocument;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Makes a worker that is up a manager and waits until the other managers reach it as one. */
+/** Promotes a ready worker to a manager, and waits until the other managers report it as reachable. */
 public record PromoteNode(Address address) implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -31,7 +31,7 @@ public record PromoteNode(Address address) implements Step {
         Managers.act(world, manager -> {
             if (!NodeDocument.state(manager.object(NodeDocument.route(id))).equals("ready")) {
                 throw new RemoteException(
-                        address.label() + " is down now; promoted, it would count among the managers and not answer",
+                        address.label() + " is down. If it were promoted now, it would count as an unreachable manager",
                         true);
             }
             return manager.revise(
@@ -39,7 +39,7 @@ public record PromoteNode(Address address) implements Step {
         });
         return world.poll(
                 LIMIT,
-                address.label() + ": it was promoted and is not reached as a manager",
+                address.label() + ": the promoted node did not become reachable as a manager",
                 () -> Optional.of(Managers.once(world, manager -> manager.object(NodeDocument.route(id))))
                         .filter(NodeDocument::reachable)
                         .map(NodeDocument::outputs));

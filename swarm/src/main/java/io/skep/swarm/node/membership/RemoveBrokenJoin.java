@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Removes what an earlier join of the same host left in the swarm where the host has gone before anybody recorded its node id, so
- * that no ghost stays: an entry that bears the host's name, is down, has got none of the labels that skep gives to a node last, and
- * is recorded for no node. Where a new leader does not know yet whether it is down, that is waited for. Planned only where a join was begun
- * and not seen to end.
+ * Removes the orphaned node entries of an earlier join whose host disappeared before its node ID was stored. An entry
+ * is orphaned if it has the host's name, is down, has no labels (skep sets them last), and belongs to no node in the
+ * state. If a new leader does not know yet whether the node is down, the step waits. It is planned only if a join was
+ * started but not seen to finish.
  */
 public record RemoveBrokenJoin(Address address) implements Step {
 
@@ -35,7 +35,7 @@ public record RemoveBrokenJoin(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Remove what an earlier join of " + address.label() + " left in the swarm";
+        return "Clean up after the interrupted join of " + address.label();
     }
 
     @Override
@@ -52,12 +52,13 @@ public record RemoveBrokenJoin(Address address) implements Step {
     private Entries removed(EngineApi manager, List<ObjectNode> left) throws RemoteException, InterruptedException {
         if (!left.stream().map(NodeDocument::state).allMatch("down"::equals)) {
             throw new RemoteException(
-                    "the managers do not know yet whether an earlier node of " + address.label() + " is down", true);
+                    "the managers do not know yet whether a previous node of " + address.label() + " is down", true);
         }
         for (ObjectNode entry : left) {
             String id = entry.path("ID").asString("");
             if (NodeDocument.manager(entry)) {
-                // A member of the Raft cannot be removed; this one is down, so that the majority does not hang on it.
+                // A Raft member must be demoted before it is removed. This one is down, so the quorum does not depend
+                // on it.
                 manager.revise(NodeDocument.route(id), NodeDocument.update(id), current -> current.put("Role", "worker"));
             }
             manager.delete(NodeDocument.route(id).with("force", "true"));
@@ -66,9 +67,10 @@ public record RemoveBrokenJoin(Address address) implements Step {
     }
 
     /**
-     * The entries that earlier joins of a node's host left; among them those that may yet prove to be ready.
+     * Returns the entries that earlier joins of the node's host left behind, including those that may still turn out to
+     * be ready.
      *
-     * @param own the id of the node that the host is now; empty where it is none
+     * @param own the host's current node ID; empty if the host is not a node
      */
     public static List<ObjectNode> left(EngineReader manager, ReadContext window, Address node, String own)
             throws RemoteException, InterruptedException {
@@ -77,11 +79,11 @@ public record RemoveBrokenJoin(Address address) implements Step {
         window.outputs("node").forEach((_, outputs) -> NodeDocument.id(outputs).ifPresent(known::add));
         return manager.list(ApiPath.to("/nodes")).stream()
                 .filter(entry ->
-                        left(entry, host) && !known.contains(entry.path("ID").asString("")))
+                        isOrphanOf(entry, host) && !known.contains(entry.path("ID").asString("")))
                 .toList();
     }
 
-    private static boolean left(ObjectNode entry, String host) {
+    private static boolean isOrphanOf(ObjectNode entry, String host) {
         return entry.path("Description").path("Hostname").asString("").equals(host)
                 && !NodeDocument.state(entry).equals("ready")
                 && entry.path("Spec").path("Labels").isEmpty();

@@ -13,9 +13,9 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Removes a node's entry by its recorded id, so that no ghost stays. The node has been demoted and drained and has left (or
- * is gone), so nothing is lost by not waiting until the managers miss its heartbeat; a member of the Raft they refuse to
- * remove all the same.
+ * Removes a node's entry by its stored ID, so that no orphaned entry remains. The node has already been demoted and
+ * drained and has left (or is gone), so it is safe to force the removal instead of waiting for its heartbeat to time
+ * out. The managers still refuse to remove a Raft member.
  */
 public record RemoveNode(Address address) implements Step {
 
@@ -37,7 +37,7 @@ public record RemoveNode(Address address) implements Step {
         if (id.isPresent() && !(Managers.find(world) instanceof Managers.Found.Gone)) {
             world.poll(
                     LIMIT,
-                    address.label() + ": the managers did not remove its entry",
+                    address.label() + ": the managers did not remove the node",
                     () -> Managers.once(world, manager -> removed(manager, id.get())));
         }
         return Entries.NONE;

@@ -19,10 +19,11 @@ import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Has each manager that tells a former address become a manager anew, and so tell its own; then the ways around the former ones end on all hosts.
- * The node that has just joined stands in for it meanwhile, and manages the swarm for that while where it is none of the managers. Nothing is done where all tell their own.
+ * Demotes and promotes each manager that advertises a stale address, so that it advertises its current one, and then
+ * removes the address redirects from all hosts. The node that has just joined stands in for that manager, and is
+ * temporarily promoted if it is a worker. Changes no role if every address is current.
  *
- * @param address of the node that has joined
+ * @param address the address of the node that has just joined
  */
 public record RenewAddresses(Address address) implements Step {
 
@@ -35,20 +36,23 @@ public record RenewAddresses(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Have managers tell the addresses they have now";
+        return "Update the managers' advertised addresses";
     }
 
     @Override
     public Entries run(ApplyContext world) throws RemoteException, InterruptedException {
         for (StaleAddress former : StaleAddress.all(world)) {
-            world.say(former.node().label() + " tells " + former.told() + " and is at " + former.now());
+            world.say(former.node().label() + " advertises " + former.told() + ", but its address is " + former.now());
             renew(world, former);
         }
         endDetours(world);
         return world.outputs(address);
     }
 
-    /** Asked of the two engines themselves: which of the nodes are managers changes meanwhile. */
+    /**
+     * Demotes and promotes one manager. Requests go directly to the two engines involved, because the set of managers
+     * changes along the way.
+     */
     private void renew(ApplyContext world, StaleAddress former) throws RemoteException, InterruptedException {
         EngineApi beside = HostEngines.act(world, address);
         EngineApi there = HostEngines.act(world, former.node());
@@ -75,8 +79,7 @@ public record RenewAddresses(Address address) implements Step {
             throws RemoteException, InterruptedException {
         if (!Quorum.of(beside.list(ApiPath.to("/nodes")), id).holds()) {
             throw new RemoteException(
-                    "Refused to make " + former.node().label()
-                            + " a manager anew: without it those that answer are no majority. Bring the others back first",
+                    "Cannot demote and promote " + former.node().label() + " to update its address: the other managers have no quorum without it. Bring them back online first",
                     false);
         }
     }
@@ -92,16 +95,19 @@ public record RenewAddresses(Address address) implements Step {
 
     private static <T> void await(ApplyContext world, Address node, RetryPolicy.Probe<Optional<T>, RemoteException> question)
             throws RemoteException, InterruptedException {
-        world.poll(LIMIT, node.label() + ": it did not change its role", question);
+        world.poll(LIMIT, node.label() + ": the node did not change its role", question);
     }
 
-    /** A host that does not answer keeps what leads to where nobody is; it ends when the host starts again. */
+    /**
+     * Removes the redirects from all hosts. An unreachable host keeps a redirect for an address that is no longer used,
+     * until it reboots.
+     */
     private static void endDetours(ApplyContext world) throws RemoteException, InterruptedException {
         for (Address host : world.outputs("host").keySet()) {
             try {
                 AddressRedirect.end(world.connect(host));
             } catch (RemoteException silent) {
-                world.say(host.label() + ": a way around a manager's former address may be left: " + ErrorText.of(silent));
+                world.say(host.label() + ": an iptables redirect for a manager's previous address may remain: " + ErrorText.of(silent));
             }
         }
     }

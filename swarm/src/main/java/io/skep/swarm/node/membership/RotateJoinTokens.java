@@ -8,7 +8,7 @@ import io.skep.plans.text.value.Value.Entries;
 import io.skep.swarm.engineapi.ApiPath;
 import io.skep.swarm.manager.Managers;
 
-/** Makes both join tokens anew after the last node of a plan has joined, so that those it joined with are worth nothing. */
+/** Rotates both join tokens after the last node of a plan has joined, which invalidates the tokens that were used. */
 public record RotateJoinTokens(Address address) implements Step {
 
     @Override
@@ -18,7 +18,7 @@ public record RotateJoinTokens(Address address) implements Step {
 
     @Override
     public String title() {
-        return "Make the join tokens anew";
+        return "Rotate the join tokens";
     }
 
     @Override

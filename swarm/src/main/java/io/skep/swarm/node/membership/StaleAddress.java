@@ -17,23 +17,27 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A manager that others are told to reach where it is no more: the raft log of one that was restored on another host keeps the address of before,
- * whatever the engine was asked to advertise (moby/moby#48066). Only who becomes a manager anew gets another one.
+ * A manager that advertises an address it no longer has. When a manager is restored on another host, its Raft log keeps
+ * the previous address, regardless of the configured advertise address (moby/moby#48066). The address changes only when
+ * the node is demoted and promoted again.
  *
  * @param node the manager
- * @param told the address in the raft log, with its {@code port}
- * @param now the address that it would tell today
+ * @param told the address in the Raft log, which uses {@code port}
+ * @param now the address that the manager should advertise
  */
 public record StaleAddress(Address node, String told, String port, String now) {
 
-    /** What an entry of the node list and the engine it is about say; empty where they agree. */
+    /**
+     * Returns the Raft address in a node entry if it differs from the address that the node's engine reports, or empty
+     * if they match.
+     */
     public static Optional<String> of(JsonNode entry, Membership own) {
         String told = host(raft(entry));
         boolean comparable = !told.isEmpty() && own.active() && !own.address().isEmpty();
         return comparable && !told.equals(own.address()) ? Optional.of(told) : Optional.empty();
     }
 
-    /** All of them, among the recorded managers that answer. */
+    /** Returns the stale addresses of all managers in the state that respond. */
     static List<StaleAddress> all(ApplyContext world) throws RemoteException, InterruptedException {
         ApiPath managers = ApiPath.to("/nodes").filtered(Map.of("role", List.of(NodeDocument.MANAGER)));
         List<StaleAddress> found = new ArrayList<>();

@@ -18,8 +18,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Brings a manager whose engine started again in an autolocked swarm the key, and waits until the others reach it. The copy
- * that somebody kept is tried first, then the key that another manager tells. Nothing is done where it is not locked.
+ * Unlocks a manager whose engine restarted in an autolocked swarm, and waits until the other managers can reach it.
+ * Tries the key that the user supplied first, then the key from another manager. Sends no key if the node is not
+ * locked.
  */
 public record UnlockNode(Address address) implements Step {
 
@@ -41,7 +42,7 @@ public record UnlockNode(Address address) implements Step {
         EngineApi engine = HostEngines.act(world, address);
         Membership before = world.poll(
                 LIMIT,
-                address.label() + ": its engine is still starting its swarm part",
+                address.label() + ": the engine did not finish starting swarm mode",
                 () -> Optional.of(Membership.of(engine))
                         .filter(now -> !now.state().equals(Membership.PENDING)));
         if (before.locked()) {
@@ -49,7 +50,7 @@ public record UnlockNode(Address address) implements Step {
         }
         return world.poll(
                 LIMIT,
-                address.label() + ": it is not reached as a manager",
+                address.label() + ": the node did not become reachable as a manager",
                 () -> Managers.once(world, manager -> manager.find(NodeDocument.route(id)))
                         .filter(entry -> NodeDocument.state(entry).equals("ready"))
                         .filter(entry -> !NodeDocument.manager(entry) || NodeDocument.reachable(entry))
@@ -64,17 +65,13 @@ public record UnlockNode(Address address) implements Step {
         Optional<EngineError> refused = refusal(engine, Autolock.key(world));
         if (refused.isPresent()) {
             throw new RemoteException(
-                    address.label() + ": the swarm's unlock key does not open it ("
-                            + refused.get().words()
-                            + "); the key was made anew while it was away. Put the former one into "
-                            + Autolock.VARIABLE + " and run skep apply; or, to have it leave and join again, type"
-                            + " skep apply -replace='" + address + "'",
+                    address.label() + ": the swarm's unlock key was rejected (" + refused.get().words() + "). The key was rotated while the node was down. Set " + Autolock.VARIABLE + " to the previous key and run `skep apply`. To make the node leave and rejoin instead, run:" + " skep apply -replace='" + address + "'",
                     false,
                     refused.get());
         }
     }
 
-    /** Tries a key; empty where that may have opened it. */
+    /** Tries a key. Returns the engine's error if it rejected the key, or empty if the key may have worked. */
     private static Optional<EngineError> refusal(EngineApi engine, String key)
             throws RemoteException, InterruptedException {
         try {

@@ -1,16 +1,15 @@
 package io.skep.swarm.node.model;
 
-/** What a node is drained for: it says what is to be typed where that cannot be. */
+/** Why a node is drained. Determines the advice that is shown when the drain fails. */
 public enum DrainReason {
-    /** Its engine is changed by an apply, and the node takes tasks again afterwards. */
+    /** An apply changes the node's engine, and the node accepts tasks again afterward. */
     ENGINE(
-            ". Nothing more is upgraded. Mend it, or write what was there before in the topology, and run skep apply",
-            ". Nothing more is upgraded. Make room for one task more, or write upgrade { surge = \"none\" } in the block"
-                    + " swarm, and run skep apply"),
-    /** Somebody wants it to be empty. */
+            ". The upgrade has stopped. Fix the problem, or revert the change in the topology, then run `skep apply`",
+            ". The upgrade has stopped. Add capacity for an extra task, or set upgrade { surge = \"none\" } in the swarm" + " block, then run `skep apply`"),
+    /** The user requested the drain. */
     DRAIN(
-            ". Mend it and type skep drain again, or have it take tasks with skep activate",
-            ". Make room for one task more, or type skep drain with -surge=none, which stops its tasks first");
+            ". Fix the problem and run `skep drain` again, or run `skep activate` to put the node back in service",
+            ". Add capacity for an extra task, or run `skep drain` with -surge=none to stop the node's tasks first");
 
     private final String next;
     private final String room;
@@ -20,12 +19,12 @@ public enum DrainReason {
         this.room = room;
     }
 
-    /** What to do where services do not come up elsewhere, as the end of a sentence. */
+    /** Returns the advice to append to a message when tasks do not start on other nodes. */
     public String next() {
         return next;
     }
 
-    /** What to do where no node takes one task more. */
+    /** Returns the advice to append to a message when no node can run an extra task. */
     public String room() {
         return room;
     }

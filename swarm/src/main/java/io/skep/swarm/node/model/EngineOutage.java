@@ -11,18 +11,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What of a plan takes the engine from under a node for a while, and its tasks with it: another version, settings that an engine reads only when it
- * starts, a host that starts again. Other rooms change engines and hosts: what they call their settings is all that is known of them here. Pure.
+ * Identifies the changes in a plan that temporarily stop a node's engine, and with it the node's tasks: a new version,
+ * settings that the engine reads only at startup, and a host reboot. Other modules change engines and hosts, so this
+ * class knows only the names of their settings. Has no side effects.
  */
 public final class EngineOutage {
 
     public static final String ENGINE = "engine";
     public static final String HOST = "host";
 
-    /** Differences of an engine that are ones of its programs, which are exchanged. */
+    /** The engine attributes whose change replaces the engine's binaries. */
     private static final Set<String> PROGRAMS = Set.of("version", "source", "archive.sha256", "bundle.sha256");
 
-    /** What is changed while an engine runs; anything else is taken to restart it. */
+    /** The settings that can change while the engine runs. Any other setting is assumed to restart it. */
     private static final List<String> WHILE_IT_RUNS = List.of(
             "labels",
             "registry_mirrors",
@@ -33,27 +34,30 @@ public final class EngineOutage {
             "on_destroy",
             "users");
 
-    /** What a look tells of a host that runs: the settings for which its driver starts it again. */
+    /** The observed attribute of a running host that lists the settings whose change makes its driver reboot it. */
     private static final String RESTARTED_BY = "restarted_by";
 
-    private static final String RESTARTS = "which restarts: drained before, checked after";
+    private static final String RESTARTS = "which restarts (the node is drained first and checked afterward)";
 
     private EngineOutage() {}
 
-    /** Whether a plan takes the engine of a node away. */
+    /** Returns whether the plan interrupts the node's engine. */
     public static boolean comes(PlanContext planned, Address node) {
         return of(planned.change(node.as(ENGINE))).isPresent()
                 || of(planned.change(node.as(HOST))).isPresent();
     }
 
-    /** Whether a change is an update of an engine that runs. */
+    /** Returns whether the change updates a running engine. */
     public static boolean runs(Change need) {
         return need.address().kind().equals(ENGINE)
                 && need instanceof Change.Update engine
                 && !Values.boolOf(engine.before(), "running").equals(Optional.of(false));
     }
 
-    /** What a change of something that a node needs means for it, as the end of a sentence; empty where its engine goes on. */
+    /**
+     * Describes the outage that a change to one of a node's dependencies causes, as the end of a sentence. Returns
+     * empty if the engine keeps running.
+     */
     public static Optional<String> of(Change need) {
         if (!(need instanceof Change.Update update)) {
             return Optional.empty();
@@ -68,7 +72,7 @@ public final class EngineOutage {
     private static Optional<String> ofEngine(Change.Update engine) {
         List<String> paths = engine.differences().stream().map(Difference::path).toList();
         if (paths.stream().anyMatch(PROGRAMS::contains)) {
-            return Optional.of("of another version: drained before, checked after");
+            return Optional.of("which changes version (the node is drained first and checked afterward)");
         }
         boolean restarts = paths.stream()
                 .anyMatch(path -> WHILE_IT_RUNS.stream().noneMatch(setting -> IgnoreChanges.under(path, setting)));

@@ -8,8 +8,8 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * That a node was drained by a command and not by the topology: an output of the node for as long as it is drained, so that plans can tell who
- * did it.
+ * The node output that records that a command, rather than the topology, drained the node. It is kept for as long as
+ * the node is drained, so that plans can explain the drain.
  */
 public final class ManualDrain {
 
@@ -19,28 +19,31 @@ public final class ManualDrain {
 
     private ManualDrain() {}
 
-    /** As an output of the node. */
+    /** Returns the output that records a drain at the given time. */
     public static Entries at(Instant moment) {
         return Entries.NONE.with(
                 NAME, Values.text(moment.truncatedTo(ChronoUnit.SECONDS).toString()));
     }
 
-    /** The output of a node that is not. */
+    /** Returns the output of a node that is not manually drained. */
     public static Entries not() {
         return Entries.NONE.with(NAME, Values.text(""));
     }
 
-    /** What is to be learned of a node whose availability was set by somebody who did not ask who drained it. */
+    /**
+     * Returns the outputs that clear the manual drain, if there is one, after a step has set the node's availability
+     * regardless of it.
+     */
     public static Entries undone(Entries recorded) {
         return since(recorded).isPresent() ? not() : Entries.NONE;
     }
 
-    /** Outputs of a node that was seen, with what the state keeps of who drained it. */
+    /** Adds the stored manual drain to a node's refreshed outputs if the node is still drained. */
     public static Entries kept(Entries recorded, JsonNode entry, Entries outputs) {
         return since(recorded).isPresent() && drained(entry) ? outputs.with(NAME, recorded.get(NAME)) : outputs;
     }
 
-    /** When a command drained a node with these outputs; empty where none did. */
+    /** Returns when a command drained the node with these outputs, or empty if none did. */
     public static Optional<String> since(Entries outputs) {
         return Values.textOf(outputs, NAME).filter(text -> !text.isEmpty());
     }

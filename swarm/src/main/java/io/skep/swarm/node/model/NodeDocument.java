@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
-/** A node's entry in the swarm as the spec and the outputs say it; pure. */
+/** Converts the Engine API's node object to the node resource's attributes and outputs. Has no side effects. */
 public final class NodeDocument {
     public static final String MANAGER = "manager";
 
@@ -35,7 +35,7 @@ public final class NodeDocument {
 
     private NodeDocument() {}
 
-    /** The recorded id of a node. */
+    /** Returns a node's ID from the state. */
     public static Optional<String> recordedId(ReadContext window, Address node) {
         return id(window.outputs(node));
     }
@@ -44,19 +44,19 @@ public final class NodeDocument {
         return Values.textOf(outputs, NODE_ID);
     }
 
-    /** Whether a node with these outputs has this id or host name. */
+    /** Returns whether the text is the ID or the host name of the node with these outputs. */
     public static boolean called(Entries outputs, String text) {
         return Values.textOf(outputs, NODE_ID).filter(text::equals).isPresent()
                 || Values.textOf(outputs, "hostname").filter(text::equals).isPresent();
     }
 
-    /** The recorded id, or an error that names the node. */
+    /** Returns a node's ID from the state, or throws an error that names the node. */
     public static String requiredId(ReadContext window, Address node) throws RemoteException {
         return recordedId(window, node)
-                .orElseThrow(() -> new RemoteException(ObjectNames.shown(node) + ": its node id is not known yet", false));
+                .orElseThrow(() -> new RemoteException(ObjectNames.shown(node) + ": the node ID is not known yet", false));
     }
 
-    /** Where a manager keeps the entry. */
+    /** Returns the API path of the node. */
     public static ApiPath route(String id) {
         return ApiPath.to("/nodes", id);
     }
@@ -65,7 +65,7 @@ public final class NodeDocument {
         return ApiPath.to("/nodes", id, "update");
     }
 
-    /** The entry's attributes, named as in the spec. */
+    /** Returns the node's attributes under their names in the spec. */
     public static Entries seen(JsonNode entry, boolean joined, boolean locked, RefreshTarget target) {
         JsonNode spec = entry.path("Spec");
         Entries like = target.spec();
@@ -79,7 +79,7 @@ public final class NodeDocument {
         return seeing.text("role", spec.path("Role"))
                 .text("availability", spec.path("Availability"))
                 .put("labels", OwnerLabels.seen(spec.path("Labels")))
-                // Nothing tells them afterwards; they matter at the moment of joining only.
+                // The API does not report these. They matter only when the node joins.
                 .put("advertise_addr", like.get("advertise_addr"))
                 .put("listen_addr", like.get("listen_addr"))
                 .put("data_path_addr", like.get("data_path_addr"))
@@ -88,12 +88,12 @@ public final class NodeDocument {
                 .entries();
     }
 
-    /** Whether a spec asks for a manager of a swarm whose autolock the topology sees to. */
+    /** Returns whether the spec is that of a manager in a swarm whose autolock setting the topology manages. */
     public static boolean mayBeLocked(Entries spec) {
         return spec.entries().containsKey(LOCKED);
     }
 
-    /** Labels that nobody asked for in the topology, now or before. */
+    /** Returns the keys of the labels that are in neither the desired nor the stored spec. */
     private static List<String> others(JsonNode labels, RefreshTarget target) {
         TreeSet<String> others = new TreeSet<>(OwnerLabels.seen(labels).entries().keySet());
         target.wanted()
@@ -105,11 +105,11 @@ public final class NodeDocument {
         return List.copyOf(others);
     }
 
-    /** What is recorded of an entry. */
+    /** Returns the outputs to store for a node. */
     public static Entries outputs(JsonNode entry) {
         String seenFrom = entry.path("Status").path("Addr").asString("");
         String manager = entry.path("ManagerStatus").path("Addr").asString("");
-        // A leader may see itself at 0.0.0.0; its Raft address is what the others use.
+        // A leader may report its own address as 0.0.0.0. The other nodes use its Raft address.
         String address = seenFrom.isEmpty() || seenFrom.equals("0.0.0.0") ? host(manager) : seenFrom;
         return new ObservedValues()
                 .text(NODE_ID, entry.path("ID"))
@@ -119,7 +119,7 @@ public final class NodeDocument {
                 .entries();
     }
 
-    /** Whether the managers hear of the node: {@code ready down unknown disconnected}. */
+    /** Returns the node's status: {@code ready}, {@code down}, {@code unknown} or {@code disconnected}. */
     public static String state(JsonNode entry) {
         return entry.path("Status").path("State").asString("unknown");
     }

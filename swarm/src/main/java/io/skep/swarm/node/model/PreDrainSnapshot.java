@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a node and the services stood before the node is drained for its engine. An output of the node from then until it is checked, so that
- * neither a retry nor a run that was broken off takes what the drain itself brought about for how things were.
+ * The status of a node and of the services before the node is drained. It is stored as a node output until the node has
+ * been checked, so that a retry or a resumed run does not mistake the effects of the drain for the baseline.
  *
- * @param availability of the node
- * @param running how many tasks of each service ran that were meant to, by the id of the service
- * @param lacking the ids of services that had fewer tasks than they ask for, or whose tasks on the node did not run
- * @param overlay whether overlays carried packets between it and other nodes
+ * @param availability the node's availability
+ * @param running the number of tasks that were running as desired, by service ID
+ * @param lacking the IDs of services that had fewer tasks than desired, or whose tasks on the node were not running
+ * @param overlay whether overlay traffic flowed between the node and its peers
  */
 public record PreDrainSnapshot(String availability, SortedMap<String, Long> running, List<String> lacking, boolean overlay) {
 
@@ -52,7 +52,7 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
         return new PreDrainSnapshot(availability, running, List.copyOf(lacking), overlay);
     }
 
-    /** What is noted of a node in its outputs; empty where nothing is. */
+    /** Returns the snapshot in a node's outputs, or empty if there is none. */
     public static Optional<PreDrainSnapshot> in(Entries outputs) {
         Entries noted = Values.entriesOf(outputs, OUTPUT);
         if (noted.entries().isEmpty()) {
@@ -70,14 +70,14 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
                 Values.boolOf(noted, OVERLAY).orElse(false)));
     }
 
-    /** What is noted of a node, or an error that names it. */
+    /** Returns a node's snapshot, or throws an error that names the node. */
     public static PreDrainSnapshot required(ReadContext window, Address node) throws RemoteException {
         return in(window.outputs(node))
                 .orElseThrow(() -> new RemoteException(
-                        node.label() + ": it is not noted how the services stood before; run skep plan again", false));
+                        node.label() + ": the status of the services before the drain was not recorded. Run `skep plan` again", false));
     }
 
-    /** As outputs of the node. */
+    /** Returns the snapshot as node outputs. */
     public Entries outputs() {
         TreeMap<String, Value> all = new TreeMap<>();
         running.forEach((id, tasks) -> all.put(id, Values.number(tasks)));
@@ -90,22 +90,25 @@ public record PreDrainSnapshot(String availability, SortedMap<String, Long> runn
                         .with(LACKING, Values.texts(lacking)));
     }
 
-    /** Outputs of a node that was seen, with what the state keeps of how things were. */
+    /** Adds the stored snapshot, if there is one, to a node's refreshed outputs. */
     public static Entries kept(Entries recorded, Entries outputs) {
         return in(recorded).isPresent() ? outputs.with(OUTPUT, recorded.get(OUTPUT)) : outputs;
     }
 
-    /** The outputs of a node of which nothing is noted any more. */
+    /** Returns the outputs that clear a node's snapshot. */
     public static Entries nothing() {
         return Entries.NONE.with(OUTPUT, Entries.NONE);
     }
 
-    /** How many tasks of a service are to run without the node: as many as ran, but for those it does not ask for any more. */
+    /**
+     * Returns how many tasks of a service must run without the node: as many as ran before, but no more than its
+     * current replica count.
+     */
     public long floor(ReplicaStatus now) {
         return Math.min(running.getOrDefault(now.id(), 0L), now.replicas());
     }
 
-    /** Whether a service was not as it should be before the node was touched. */
+    /** Returns whether the service was already degraded before the drain. */
     public boolean lacked(String service) {
         return lacking.contains(service);
     }

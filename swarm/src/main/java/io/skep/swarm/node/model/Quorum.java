@@ -10,30 +10,31 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The managers as one reading of the node list shows them without the one that is to go.
+ * The managers that would remain without one node, according to a single read of the node list.
  *
- * @param left managers there will be
- * @param reachable how many of them answer
- * @param manager whether the one that is to go is a manager
+ * @param left the number of remaining managers
+ * @param reachable the number of remaining managers that are reachable
+ * @param manager whether the departing node is a manager
  */
 public record Quorum(int left, int reachable, boolean manager) {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration BETWEEN = Duration.ofSeconds(1);
 
-    /** Whether those that answer are a majority of those that are left. */
+    /** Returns whether a majority of the remaining managers is reachable. */
     public boolean holds() {
         return reachable > left / 2;
     }
 
-    /** Whether the one that is to go is the only manager. */
+    /** Returns whether the departing node is the only manager. */
     public boolean last() {
         return manager && left == 0;
     }
 
     /**
-     * Reads the managers twice, as a single reading just after a change of leader may be wrong, and fails without retry
-     * where taking {@code id} away would break the majority. The last manager is for the caller to judge.
+     * Throws a non-retryable error if removing the node {@code id} would lose the quorum. Reads the managers twice,
+     * because a single read just after a leader change may be wrong. The caller decides what to do about the last
+     * manager.
      */
     public static Quorum guard(ApplyContext world, String name, String id) throws RemoteException, InterruptedException {
         Quorum first = read(world, id);
@@ -42,22 +43,21 @@ public record Quorum(int left, int reachable, boolean manager) {
         for (Quorum reading : List.of(first, second)) {
             if (reading.manager() && !reading.last() && !reading.holds()) {
                 throw new RemoteException(
-                        "Refused to take the manager " + name + " out of the swarm: of the " + reading.left()
-                                + " managers left only " + reading.reachable()
-                                + " would be reachable, which is no majority. Bring the others back first",
+                        "Cannot remove the manager " + name + ": only " + reading.reachable() + " of the " + reading.left() + " remaining managers would be reachable, which is not a quorum." + " Bring the other managers back online first",
                         false);
             }
         }
         return second;
     }
 
-    /** Waits until the other managers that answer are a majority while this one is away; nobody is missed where it is the only one. */
+    /**
+     * Waits until the other reachable managers would have a quorum while this one is unavailable. Does not wait if the
+     * node is a worker or the only manager.
+     */
     public static void spared(ApplyContext world, String name, String id) throws RemoteException, InterruptedException {
         world.poll(
                 LIMIT,
-                name
-                        + " is not touched: without it the managers that answer are no majority; bring the others back and run"
-                        + " skep apply. None came back",
+                name + " was not changed: the other managers have no quorum without it. Bring them back online and run" + " `skep apply`. The quorum was not restored",
                 () -> {
                     Quorum now = read(world, id);
                     return !now.manager() || now.last() || now.reachable() > (now.left() + 1) / 2
@@ -80,9 +80,12 @@ public record Quorum(int left, int reachable, boolean manager) {
         return new Quorum(left, reachable, manager);
     }
 
-    /** After a change of leader every node is unknown for some seconds: that is waited for, not judged. */
+    /**
+     * Reads the quorum. After a leader change, every node's status is unknown for a few seconds, so this method waits
+     * for that to pass.
+     */
     public static Quorum read(ApplyContext world, String id) throws RemoteException, InterruptedException {
-        return world.poll(LIMIT, "the managers do not know the state of the nodes", () -> {
+        return world.poll(LIMIT, "the managers did not determine the status of the nodes", () -> {
             List<ObjectNode> entries = Managers.once(world, manager -> manager.list(ApiPath.to("/nodes")));
             boolean unknown = entries.stream()
                     .anyMatch(entry -> NodeDocument.manager(entry)

@@ -15,16 +15,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How a service with a number of replicas stands, by one reading.
+ * The task counts of a replicated service at one point in time.
  *
- * @param id of the service
- * @param replicas how many tasks it asks for, but for those that are too many
- * @param surges how many are too many because a node is being drained, by the id of that node
- * @param ours whether this state made it or took it up
- * @param overlapping whether its own updates start the new task before the old one is stopped
- * @param running how many tasks run that are meant to, by the id of their node
- * @param irreplaceable why a task would not be replaced if it stopped, by the id of its node
- * @param homeless why a task of it finds no node; empty where each has one
+ * @param id the service ID
+ * @param replicas the desired number of tasks, excluding surge replicas
+ * @param surges the number of extra replicas added for a drain, by the ID of the drained node
+ * @param ours whether this state created or imported the service
+ * @param overlapping whether the service's updates start a new task before stopping the old one
+ * @param running the number of tasks that are running as desired, by node ID
+ * @param irreplaceable why a task would not be replaced if it stopped, by node ID
+ * @param homeless why a task cannot be scheduled; empty if every task has a node
  */
 public record ReplicaStatus(
         String id,
@@ -37,7 +37,7 @@ public record ReplicaStatus(
         SortedMap<String, String> irreplaceable,
         Optional<String> homeless) {
 
-    /** All of them; global services and jobs have no number to keep. */
+    /** Returns the status of every replicated service. Global services and jobs have no replica count to maintain. */
     public static List<ReplicaStatus> of(EngineReader manager, ReadContext window) throws RemoteException, InterruptedException {
         List<ObjectNode> tasks = manager.list(ApiPath.to("/tasks"));
         List<ReplicaStatus> all = new ArrayList<>();
@@ -95,7 +95,10 @@ public record ReplicaStatus(
         return task.path("Status").path("State").asString("").equals("running");
     }
 
-    /** What a task is, and why where the swarm says so: {@code rejected No such image}. */
+    /**
+     * Returns a task's state, followed by Swarm's error message if there is one, such as {@code rejected No such
+     * image}.
+     */
     public static String shown(JsonNode task) {
         JsonNode status = task.path("Status");
         return (status.path("State").asString("unknown") + " "
@@ -103,33 +106,35 @@ public record ReplicaStatus(
                 .strip();
     }
 
-    /** How many of its tasks run on a node. */
+    /** Returns the number of tasks running on the node. */
     public long on(String nodeId) {
         return running.getOrDefault(nodeId, 0L);
     }
 
-    /** Says that draining a node would stop a task of this service for good; empty if it would not. */
+    /**
+     * Returns a message if draining the node would permanently stop a task of this service, or empty if it would not.
+     */
     public Optional<String> lossOn(String nodeId) {
         return Optional.ofNullable(irreplaceable.get(nodeId))
                 .map(why -> "Swarm would not replace the tasks of service " + name + ", because " + why);
     }
 
-    /** How many of its tasks run at all. */
+    /** Returns the total number of running tasks. */
     public long total() {
         return running.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** How many of its tasks run on other nodes. */
+    /** Returns the number of tasks running on other nodes. */
     public long elsewhere(String nodeId) {
         return total() - on(nodeId);
     }
 
-    /** Whether fewer run than it asks for. */
+    /** Returns whether fewer tasks are running than desired. */
     public boolean lacking() {
         return total() < replicas;
     }
 
-    /** {@code web runs 1 of 2 tasks}, and why where the swarm says so. */
+    /** Returns a summary such as {@code web runs 1 of 2 tasks}, followed by the scheduling error if there is one. */
     public String shown() {
         return name + " runs " + total() + " of " + replicas + " tasks"
                 + homeless.map(why -> " (" + why + ")").orElse("");

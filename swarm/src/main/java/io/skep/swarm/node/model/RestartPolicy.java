@@ -5,12 +5,15 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Swarm treats a drained task like one that failed: it starts a replacement only if the service's restart policy allows. */
+/**
+ * Evaluates a service's restart policy for a drain. Swarm treats a drained task like one that failed: it starts a
+ * replacement only if the policy allows.
+ */
 final class RestartPolicy {
     private RestartPolicy() {}
 
     /**
-     * Why a task that stops is not replaced; empty if it is.
+     * Returns why Swarm would not replace the task if it stopped, or empty if it would.
      *
      * @param tasks all tasks of the service, including its history
      */

@@ -1,4 +1,4 @@
-/** What the node steps share: the node document, the quorum and replica counts. */
+/** Types shared by the node steps: the node document, the quorum, replica counts, engine outages and drain records. */
 @NullMarked
 package io.skep.swarm.node.model;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A node that gives its tasks away before its engine is changed, and what is checked afterwards. */
+/** Tests draining a node before its engine is changed, and the checks that follow. */
 class DrainForUpgradeTest {
 
     private static final Address A = Fleet.node("a");
@@ -45,7 +45,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_service_that_starts_new_tasks_first_has_more_before_any_is_stopped() throws Exception {
+    void a_start_first_service_is_scaled_up_before_any_task_is_stopped() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
         makes(fleet, "web", 3, "start-first", true);
 
@@ -53,20 +53,20 @@ class DrainForUpgradeTest {
 
         assertThat(fleet.engine("a").writes().stream()
                         .filter(write -> write.contains("/update"))
-                        .skip(3) // of joining
+                        .skip(3) // the updates from joining the nodes
                         .toList())
                 .satisfiesExactly(
                         pause -> assertThat(pause).contains("/nodes/"),
                         more -> assertThat(more).contains("/services/"),
                         drain -> assertThat(drain).contains("/nodes/"),
                         asBefore -> assertThat(asBefore).contains("/services/"));
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("service web gets 1 more"));
+        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
         assertThat(replicas(fleet, "web")).isEqualTo(3);
         assertThat(running(fleet)).hasSize(3).doesNotContain(id(fleet, B));
     }
 
     @Test
-    void an_overlay_that_carried_before_must_carry_again() throws Exception {
+    void overlay_connectivity_must_return_if_it_existed_before() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.engine("a")
                 .answers(
@@ -79,15 +79,15 @@ class DrainForUpgradeTest {
 
         fleet.engine("b").answers(OverlayProbe.knock("10.0.0.2"), new CommandResult(124, "", ""));
         assertThatThrownBy(() -> new CheckUpgraded(B, "").run(fleet.world))
-                .hasMessageContainingAll("overlays carry nothing", "Nothing more is upgraded");
+                .hasMessageContainingAll("no overlay traffic flows", "The upgrade has stopped");
 
         fleet.engine("b").answers(OverlayProbe.knock("10.0.0.2"), refused);
         new CheckUpgraded(B, "").run(fleet.world);
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("overlays carry packets to and from b"));
+        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("overlay traffic flows to and from b"));
     }
 
     @Test
-    void what_a_broken_off_run_gave_more_is_taken_away_first() throws Exception {
+    void a_surge_left_by_an_interrupted_run_is_undone_first() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
         makes(fleet, "web", 4, "start-first", true);
         String service =
@@ -106,7 +106,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void services_of_others_and_all_where_none_may_rise_are_left_as_they_are() throws Exception {
+    void does_not_surge_unmanaged_services_or_when_surge_is_none() throws Exception {
         Fleet theirs = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(theirs, "theirs", 2, "start-first", false);
         theirs.world.run(way(B, "all"));
@@ -119,7 +119,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_service_that_was_taken_up_has_more_as_one_that_was_made() throws Exception {
+    void an_imported_service_surges_like_a_created_one() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=worker", "c=worker");
         makes(fleet, "web", 3, "start-first", false);
         String service =
@@ -130,12 +130,12 @@ class DrainForUpgradeTest {
 
         fleet.world.run(way(B, "start-first"));
 
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("service web gets 1 more"));
+        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("scaling up service web by 1"));
         assertThat(SwarmStatusReader.of(fleet.world).orElseThrow().services()).allMatch(ServiceStatus::ours);
     }
 
     @Test
-    void a_service_that_finds_no_room_for_one_more_keeps_the_node_from_being_drained() throws Exception {
+    void the_drain_is_refused_if_no_node_can_run_an_extra_task() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         ObjectNode spec = makes(fleet, "web", 1, "start-first", true, "node.role==worker");
         assertThat(spec).isNotNull();
@@ -143,7 +143,7 @@ class DrainForUpgradeTest {
         assertThatThrownBy(() -> fleet.world.run(way(B, "start-first")))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll(
-                        "b was not drained: service web starts new tasks first, and no other node takes one more",
+                        "b was not drained: service web starts new tasks first, but no other node can run an extra task",
                         "no suitable node",
                         "surge = \"none\"");
         assertThat(availability(fleet, B)).isEqualTo("active");
@@ -151,7 +151,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_node_that_took_no_tasks_takes_none_either_once_its_drain_is_refused() throws Exception {
+    void a_refused_drain_restores_the_previous_availability() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(fleet, "web", 1, "start-first", true, "node.role==worker");
         fleet.world.run(List.of(new SnapshotServices(B)));
@@ -164,7 +164,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void tasks_that_no_other_node_takes_wait_for_their_node_and_that_is_told() throws Exception {
+    void unschedulable_tasks_wait_for_their_node_with_a_warning() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(fleet, "web", 1, "stop-first", true, "node.role==worker");
 
@@ -178,7 +178,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void what_a_drain_took_is_still_missed_when_it_is_tried_again() throws Exception {
+    void a_retried_drain_still_waits_for_the_tasks_it_stopped() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(fleet, "web", 2, "stop-first", true);
         fleet.look(A, "manager");
@@ -190,7 +190,7 @@ class DrainForUpgradeTest {
                             RemoteException.class,
                             late -> assertThat(late.retryable()).isFalse())
                     .hasMessageContainingAll(
-                            "b: its tasks do not run elsewhere", "service web runs 1 of 2", "Nothing more is upgraded");
+                            "b: the node's tasks did not move to other nodes", "service web runs 1 of 2", "The upgrade has stopped");
         }
         assertThat(availability(fleet, B)).isEqualTo("drain");
 
@@ -200,7 +200,7 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_service_that_a_broken_off_drain_hurt_is_waited_for_afterwards() throws Exception {
+    void the_check_waits_for_a_service_degraded_by_an_interrupted_drain() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(fleet, "web", 2, "stop-first", true);
         fleet.look(A, "manager");
@@ -211,11 +211,11 @@ class DrainForUpgradeTest {
                         new SnapshotServices(B),
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE),
                         new CheckUpgraded(B, ""))))
-                .hasMessageContaining("b had its engine restarted, and then service web runs 1 of 2");
+                .hasMessageContaining("after the engine restart on b, service web runs 1 of 2");
     }
 
     @Test
-    void a_global_service_whose_task_never_ran_there_does_not_stop_the_upgrade() throws Exception {
+    void a_global_service_whose_task_never_ran_on_the_node_does_not_stop_the_upgrade() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         String agent = task(fleet, "agent", "pending");
         task(fleet, "other", "running");
@@ -224,7 +224,7 @@ class DrainForUpgradeTest {
         fleet.world.run(List.of(new CheckUpgraded(B, "")));
 
         assertThat(fleet.world.lines())
-                .anyMatch(line -> line.contains("a task of service agent on b is pending before the node is touched"));
+                .anyMatch(line -> line.contains("a task of service agent on b is pending even before the node is drained"));
 
         fleet.world.run(List.of(new SnapshotServices(B)));
         fleet.swarmOf("a").objects("tasks").stream()
@@ -232,11 +232,11 @@ class DrainForUpgradeTest {
                 .forEach(task -> state(fleet, task.path("ID").asString(""), "rejected"));
 
         assertThatThrownBy(() -> fleet.world.run(List.of(new CheckUpgraded(B, ""))))
-                .hasMessageContaining("b had its engine restarted, and then a task on it is rejected");
+                .hasMessageContaining("after the engine restart on b, a task on the node is rejected");
     }
 
     @Test
-    void a_check_is_owed_by_a_node_that_was_left_before_it_and_by_no_other_change_that_was_broken_off()
+    void an_interrupted_change_is_checked_only_if_it_drained_the_node()
             throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         Change.Update change = new Change.Update(B, Fleet.spec("worker"), Fleet.spec("worker"), List.of());
@@ -267,18 +267,18 @@ class DrainForUpgradeTest {
     }
 
     @Test
-    void a_manager_is_not_touched_while_the_others_are_no_majority() throws Exception {
+    void a_manager_is_not_drained_while_the_others_have_no_quorum() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
 
         assertThatThrownBy(() -> fleet.world.run(way(B, "none")))
                 .isInstanceOf(RemoteException.class)
-                .hasMessageContaining("b is not touched: without it the managers that answer are no majority");
+                .hasMessageContaining("b was not changed: the other managers have no quorum without it");
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 
     @Test
-    void a_service_that_lost_tasks_by_the_upgrade_stops_it() throws Exception {
+    void a_service_that_loses_tasks_stops_the_upgrade() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         makes(fleet, "web", 2, "stop-first", true);
         fleet.world.run(way(B, "none"));
@@ -296,11 +296,11 @@ class DrainForUpgradeTest {
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))
                 .isInstanceOf(RemoteException.class)
                 .hasMessageContainingAll(
-                        "b had its engine restarted, and then service web runs 0 of 2", "Nothing more is upgraded");
+                        "after the engine restart on b, service web runs 0 of 2", "The upgrade has stopped");
     }
 
     @Test
-    void a_service_that_lacked_tasks_before_is_not_waited_for() throws Exception {
+    void does_not_wait_for_a_service_that_was_already_degraded() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.swarmOf("a").lacks("img:1");
         makes(fleet, "web", 2, "stop-first", true);
@@ -311,12 +311,12 @@ class DrainForUpgradeTest {
                 new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE),
                 new CheckUpgraded(B, "")));
 
-        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("web runs 0 of 2 tasks before b is touched"));
+        assertThat(fleet.world.lines()).anyMatch(line -> line.contains("web runs 0 of 2 tasks even before b is drained"));
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 
     @Test
-    void an_engine_that_was_taken_back_is_told_once_the_node_takes_tasks_again() throws Exception {
+    void an_engine_rollback_is_reported_after_the_node_is_active_again() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.run(way(B, "none"));
         fleet.world.learned(
@@ -325,11 +325,11 @@ class DrainForUpgradeTest {
         assertThatThrownBy(() -> fleet.world.run(List.of(
                         new ApplyNodeSettings(B, Fleet.spec("worker"), Entries.NONE), new CheckUpgraded(B, ""))))
                 .isInstanceOf(UserError.class)
-                .hasMessageContainingAll("b: it did not start", "takes tasks again", "Nothing more is upgraded");
+                .hasMessageContainingAll("b: it did not start", "accepts tasks again", "The upgrade has stopped");
         assertThat(availability(fleet, B)).isEqualTo("active");
     }
 
-    /** A global service with one task on b; the id of the service. */
+    /** Creates a global service with one task on b, and returns the service ID. */
     private static String task(Fleet fleet, String name, String state) {
         ObjectNode spec = EngineJson.object().put("Name", name);
         spec.set("Mode", EngineJson.object().set("Global", EngineJson.object()));

@@ -11,7 +11,7 @@ class AddressRedirectTest {
     private static final Address NODE = Address.of("node", "n");
 
     @Test
-    void it_leads_what_goes_to_the_former_address_to_where_the_manager_is() {
+    void redirects_the_stale_address_to_the_current_one() {
         StaleAddress former = new StaleAddress(NODE, "10.0.0.1", "2377", "10.9.0.1");
 
         assertThat(AddressRedirect.rule("-I", former, true).line())
@@ -26,7 +26,7 @@ class AddressRedirectTest {
     }
 
     @Test
-    void only_our_own_rules_are_taken_away_as_they_are_listed() {
+    void deletes_only_its_own_rules_exactly_as_listed() {
         String listed = """
                 -P OUTPUT ACCEPT
                 -A OUTPUT -d 10.0.0.1/32 -p tcp -m tcp --dport 2377 -m comment --comment skep-detour -j DNAT --to-destination 10.9.0.1:2377

@@ -20,7 +20,10 @@ class QuorumTest {
     private static final Address B = Fleet.node("b");
     private static final Address C = Fleet.node("c");
 
-    /** Managers by first letter of their state, the first is to go: r reachable, u unreachable, w a worker. */
+    /**
+     * Each letter is a node, and the first node is the one removed: r is a reachable manager, u an unreachable manager,
+     * w a worker.
+     */
     @ParameterizedTest
     @CsvSource({
         "r,      0, 0, false",
@@ -34,7 +37,7 @@ class QuorumTest {
         "urrru,  4, 3, true",
         "wrru,   3, 2, true",
     })
-    void the_reachable_managers_left_must_be_a_majority_of_those_left(
+    void a_majority_of_the_remaining_managers_must_be_reachable(
             String states, int left, int reachable, boolean holds) {
         List<ObjectNode> entries = new ArrayList<>();
         for (int index = 0; index < states.length(); index++) {
@@ -47,7 +50,7 @@ class QuorumTest {
     }
 
     @Test
-    void a_manager_is_demoted_while_the_others_are_a_majority() throws Exception {
+    void a_manager_is_demoted_while_the_others_have_a_quorum() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.world.run(fleet.role(C, "manager", "worker"));
         fleet.world.run(fleet.role(B, "manager", "worker"));
@@ -56,7 +59,7 @@ class QuorumTest {
     }
 
     @Test
-    void a_demotion_that_would_break_the_majority_is_refused_and_nothing_is_written() throws Exception {
+    void a_demotion_that_would_lose_quorum_is_refused_without_any_write() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
         int writes = fleet.engine("a").writes().size();
@@ -66,13 +69,12 @@ class QuorumTest {
                         RemoteException.class,
                         error -> assertThat(error.retryable()).isFalse())
                 .hasMessage(
-                        "Refused to take the manager b out of the swarm: of the 2 managers left only 1 would be reachable,"
-                                + " which is no majority. Bring the others back first");
+                        "Cannot remove the manager b: only 1 of the 2 remaining managers would be reachable," + " which is not a quorum. Bring the other managers back online first");
         assertThat(fleet.engine("a").writes()).hasSize(writes);
     }
 
     @Test
-    void a_dead_manager_may_go_while_the_others_are_a_majority() throws Exception {
+    void a_dead_manager_can_be_removed_while_the_others_have_a_quorum() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.engine("c").silence();
         fleet.world.silence("c");
@@ -84,12 +86,12 @@ class QuorumTest {
     void the_only_manager_is_not_demoted_while_the_swarm_stays() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         assertThatThrownBy(() -> fleet.world.run(fleet.removal(A, "manager")))
-                .hasMessageContaining("Refused to demote a: it is the only manager");
+                .hasMessageContaining("Cannot demote a: it is the only manager");
         assertThat(fleet.engine("a").member().state()).isEqualTo("active");
     }
 
     @Test
-    void nodes_that_are_unknown_after_a_change_of_leader_are_waited_for() throws Exception {
+    void waits_while_nodes_are_unknown_after_a_leader_change() throws Exception {
         Fleet fleet = new Fleet("a", "b", "c").formed("a=manager", "b=manager", "c=manager");
         fleet.swarmOf("a").forgetStates(4);
         fleet.world.run(fleet.role(C, "manager", "worker"));
@@ -98,7 +100,7 @@ class QuorumTest {
     }
 
     @Test
-    void a_promoted_worker_is_a_manager_that_others_reach() throws Exception {
+    void a_promoted_worker_becomes_a_reachable_manager() throws Exception {
         Fleet fleet = new Fleet("a", "b").formed("a=manager", "b=worker");
         fleet.world.run(fleet.role(B, "worker", "manager"));
         assertThat(fleet.world.outputs(B).get("role"))
