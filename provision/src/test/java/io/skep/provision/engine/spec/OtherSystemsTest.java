@@ -77,9 +77,8 @@ class OtherSystemsTest {
          */
         Map<Integer, Command> written() {
             return switch (this) {
-                case UBUNTU -> commandsAt(List.of(10, 12, 50, 52, 105), List.of(19, 65, 80, 94, 113));
                 case ALPINE -> commandsAt(List.of(10, 12, 54, 56, 109), List.of(24, 69, 84, 98, 118));
-                case ROCKY, FEDORA, AMAZON, SUSE, ARCH, FLATCAR -> Map.of();
+                case ROCKY, FEDORA, AMAZON, SUSE, ARCH, UBUNTU, FLATCAR -> Map.of();
             };
         }
 
